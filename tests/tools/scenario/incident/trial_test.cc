@@ -172,7 +172,7 @@ TEST(IncidentTrial, NamesTheFaultInRareSituations) {
   run_trial({259, 260, 402, 833, 515, 747, 1328, 3079, 1969});
 }
 
-// These runs end after a crash during a blackout, and while a node is heard but has no lease.
+// These runs end after a crash during a blackout, and while a reachable node has no lease.
 TEST(IncidentTrial, BoundsOutagesThatNoNodeHasMeasured) {
   run_trial({100260, 100436, 100489});
 }
