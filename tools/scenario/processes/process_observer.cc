@@ -50,8 +50,12 @@ const ClusterState* ProcessObserver::state_of(NodeId node) const {
   return sample_.is_state_current && has_quorum(node) ? state() : nullptr;
 }
 
-model::Snapshot ProcessObserver::snapshot_for(const scenario::Field& /*field*/) const {
-  const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
+model::Snapshot ProcessObserver::snapshot_for(const scenario::Field& field) const {
+  // Reading a virtual clock costs a request, so only the fields that change with time do it.
+  const bool is_timed =
+      field.of == nullptr || (field.property != nullptr && field.property->is_ticking);
+  const std::chrono::nanoseconds now =
+      is_timed ? client_.clock().wall_time() : std::chrono::system_clock::now().time_since_epoch();
   return {.state = *state(),
           .live = &sample_.live,
           .subnet = client_.description().subnet,
