@@ -42,7 +42,7 @@ Describe 'Source' {
             $defined = & (Get-Module $module) { Get-ChildItem function: } |
                 Where-Object ModuleName -EQ $module | Where-Object CmdletBinding
             Compare-Object $listed $defined.Name | Should -BeNullOrEmpty
-            $manual = Get-Content "$root/docs/how-to/powershell.md" -Raw
+            $manual = Get-Content "$root/docs/reference/powershell.md" -Raw
             $written.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
         }
 
