@@ -16,3 +16,8 @@ foreach(program exit-code stale-owner creates-twice endless-poll no-resume next-
     set_tests_properties(Example.sweep.${program} PROPERTIES LABELS e2e COST 200 TIMEOUT 300 SKIP_RETURN_CODE 77)
   endif()
 endforeach()
+
+# The sweep must find most versions of the programs in maintenance/ that lack one safeguard.
+add_test(NAME Deep/Sweep.mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run maintenance
+  $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
+set_tests_properties(Deep/Sweep.mutants PROPERTIES LABELS e2e TIMEOUT 7200 SKIP_RETURN_CODE 77)
