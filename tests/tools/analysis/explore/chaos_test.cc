@@ -35,8 +35,7 @@ class Chaos : public testing::TestWithParam<std::uint64_t> {};
 
 // A rule that was never put to the test, and an end of a migration that was never seen, prove
 // nothing.
-TEST_P(Chaos, BreaksNoInvariantAndReplays) {
-  const Report report = run_twice(GetParam() * kSeedsEach + 1, kSeedsEach);
+void expect_coverage(const Report& report) {
   for (const std::string& label : gaps(report.coverage, report.evaluations).never_evaluated) {
     const std::set<std::string> rare = {
         "S18", "S21", "S26", "S27", "S28", "S29", "S30",
@@ -51,8 +50,16 @@ TEST_P(Chaos, BreaksNoInvariantAndReplays) {
   }
 }
 
+TEST_P(Chaos, BreaksNoInvariantAndReplays) {
+  expect_coverage(run_twice(GetParam() * kSeedsEach + 1, kSeedsEach));
+}
+
 INSTANTIATE_TEST_SUITE_P(Seeds, Chaos, testing::Range<std::uint64_t>(0, 2));
-INSTANTIATE_TEST_SUITE_P(Deep, Chaos, testing::Range<std::uint64_t>(2, 12));
+
+// These seeds form one campaign, because not every 25 of them cancel a Data Transfer phase.
+TEST(DeepChaos, BreaksNoInvariantAndReplays) {
+  expect_coverage(run_twice(2 * kSeedsEach + 1, 10 * kSeedsEach));
+}
 
 // With every third of those above, three hundred in which members and votes change.
 class ChaosOfMembers : public testing::TestWithParam<std::uint64_t> {};
