@@ -22,7 +22,6 @@ namespace {
 
 // With the longest target and with every byte escaped, a message still fits its limit.
 constexpr std::size_t kInterceptedBodyBytes = std::size_t{16} << 10;
-constexpr std::size_t kLongestSweepReply = 4096;
 
 // The connection to the sweep for one request.
 class SweepConnection : public std::enable_shared_from_this<SweepConnection> {
@@ -82,47 +81,95 @@ boost::json::object arrival_message(const HttpRequest& request, const HttpRoute&
   const ClusterNames& names = node.state().names();
   return {{"node", names.node(node.self())},
           {"leader", node.leader() == kNoNode ? "" : names.node(node.leader())},
-          {"last_event", newest_event_number(node)},
           {"operation", std::string(route.operation)},
           {"is_change", route.role > Role::kRead},
+          {"is_machine_command", false},
           {"method", request.method},
           {"target", request.target},
           {"body", intercepted_part(request.body)},
+          {"agent", request.user_agent},
+          {"origin", request.origin},
           {"id", request.request_id}};
 }
 
-}  // namespace
+boost::json::object response_message(const HttpResponse& response, const NodeService& /*node*/) {
+  return {{"status", response.status},
+          {"body", response.status < 400 ? "" : intercepted_part(response.body.text())}};
+}
 
-Result<HttpHandler> with_interception(HttpHandler serve, boost::asio::io_context& io,
-                                      const std::string& cluster_directory,
-                                      const NodeService& node) {
-  Result<FileDescriptor> opened = open_file(cluster_directory, O_PATH | O_DIRECTORY);
-  if (!opened) return opened.error();
-  const auto directory = std::make_shared<const FileDescriptor>(opened.take());
-  return HttpHandler([serve = std::move(serve), &io, &node, directory](const HttpRequest& request,
-                                                                       Respond respond) {
+class InterceptingHandler : public std::enable_shared_from_this<InterceptingHandler> {
+ public:
+  InterceptingHandler(HttpHandler serve, boost::asio::io_context& io, FileDescriptor directory,
+                      FindNode find_node, TakeTurn take_turn)
+      : serve_(std::move(serve)),
+        io_(io),
+        directory_(std::move(directory)),
+        find_node_(std::move(find_node)),
+        take_turn_(std::move(take_turn)) {}
+
+  void handle(const HttpRequest& request, Respond respond) {
     const HttpRoute* const route = governing_route(request.method, request.target, request.body);
     const bool is_shown = route != nullptr && route->role && request.user_agent != kSweepUserAgent;
     const int socket =
         is_shown ? ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0) : -1;
-    const auto sweep = socket < 0 ? nullptr : std::make_shared<SweepConnection>(io, socket);
-    if (sweep == nullptr || !sweep->connect(*directory)) return serve(request, std::move(respond));
-
-    const Respond show_response = [sweep, &node, respond](const HttpResponse& made) {
-      const boost::json::object message = {
-          {"status", made.status},
-          {"body", made.status < 400 ? "" : intercepted_part(made.body.text())},
-          {"last_event", newest_event_number(node)}};
-      sweep->ask(message, [respond, made](const std::optional<HttpResponse>& replacement) {
-        respond(replacement.value_or(made));
-      });
-    };
-    sweep->ask(
-        arrival_message(request, *route, node),
-        [serve, request, respond, show_response](const std::optional<HttpResponse>& replacement) {
-          replacement ? respond(*replacement) : serve(request, show_response);
+    const auto sweep = socket < 0 ? nullptr : std::make_shared<SweepConnection>(io_, socket);
+    if (sweep == nullptr || !sweep->connect(directory_)) return serve_(request, std::move(respond));
+    ask(sweep, std::bind_front(arrival_message, request, std::cref(*route)),
+        [self = shared_from_this(), sweep, request,
+         respond](const std::optional<HttpResponse>& replacement) {
+          if (replacement) return respond(*replacement);
+          self->serve_(request,
+                       std::bind_front(&InterceptingHandler::show_response, self, sweep, respond));
         });
-  });
+  }
+
+ private:
+  void show_response(const std::shared_ptr<SweepConnection>& sweep, const Respond& respond,
+                     const HttpResponse& made) const {
+    ask(sweep, std::bind_front(response_message, made),
+        [respond, made](const std::optional<HttpResponse>& replacement) {
+          respond(replacement.value_or(made));
+        });
+  }
+
+  // A node that ends before the sweep has replied gives its client no response.
+  void ask(const std::shared_ptr<SweepConnection>& sweep,
+           const std::function<boost::json::object(const NodeService&)>& describe,
+           const SweepConnection::Decided& decided) const {
+    take_turn_(
+        [find_node = find_node_, sweep, describe, decided](const std::function<void()>& end_turn) {
+          const auto finish = [=](const std::optional<HttpResponse>& replacement) {
+            end_turn();
+            decided(find_node() == nullptr ? no_response() : replacement);
+          };
+          const NodeService* const node = find_node();
+          if (node == nullptr) return finish(std::nullopt);
+          boost::json::object message = describe(*node);
+          message["last_event"] = newest_event_number(*node);
+          message["time_ns"] = node->wall_time();
+          sweep->ask(message, finish);
+        });
+  }
+
+  const HttpHandler serve_;
+  boost::asio::io_context& io_;
+  const FileDescriptor directory_;
+  const FindNode find_node_;
+  const TakeTurn take_turn_;
+};
+
+}  // namespace
+
+Result<HttpHandler> with_interception(HttpHandler serve, boost::asio::io_context& io,
+                                      const std::string& cluster_directory, FindNode find_node,
+                                      TakeTurn take_turn) {
+  Result<FileDescriptor> directory = open_file(cluster_directory, O_PATH | O_DIRECTORY);
+  if (!directory) return directory.error();
+  if (!take_turn) take_turn = [](const ActInTurn& act) { act([] {}); };
+  return HttpHandler(std::bind_front(
+      &InterceptingHandler::handle,
+      std::make_shared<InterceptingHandler>(std::move(serve), io, directory.take(),
+                                            std::move(find_node), std::move(take_turn))));
 }
 
 }  // namespace failsim::node

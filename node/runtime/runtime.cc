@@ -328,7 +328,8 @@ std::optional<Error> Runtime::open_api() {
   }
   if (config_.is_intercepted) {
     auto intercepting =
-        with_interception(std::move(handler), io_, directory_above(config_.directory), *this);
+        with_interception(std::move(handler), io_, directory_above(config_.directory),
+                          [this]() -> const NodeService* { return this; });
     if (!intercepting) return intercepting.error();
     handler = intercepting.take();
   }

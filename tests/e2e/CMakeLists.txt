@@ -39,9 +39,11 @@ add_executable(e2e_test
   running_cluster.cc
   scenario_test.cc
   session_test.cc
+  run_clock_test.cc
   snapshot_test.cc
   store_test.cc
   stranger_test.cc
+  sweep_faults_test.cc
   sweep_test.cc
   virtual_cluster_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib OpenSSL::SSL project_options GTest::gtest GTest::gtest_main)

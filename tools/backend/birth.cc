@@ -4,6 +4,7 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <chrono>
 #include <deque>
 #include <future>
 
@@ -142,8 +143,9 @@ void format_stores(const ClusterDirectory& directory, const ClusterDescription& 
 
 void format_prepared_stores(const ClusterDirectory& directory,
                             const ClusterDescription& description, const pb::Bootstrap& bootstrap,
-                            const PrepareState& prepare) {
-  const ClusterState state = write_initial_state(directory, bootstrap, prepare);
+                            const CreationOptions& options) {
+  const ClusterState state =
+      write_initial_state(directory, bootstrap, options.prepare, options.start_time_ns);
   format_stores(directory, description, {"--state", directory.initial_state_file().string()});
   if (!description.is_virtual) remove_file(directory.initial_state_file());
   for (NodeId id = 1; id <= description.nodes; ++id) {
@@ -284,7 +286,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
   replace_file(directory.bootstrap_file(), text + "\n");
   replace_file(directory.token_file(), random_hex(32) + "\n");
   if (options.prepare) {
-    format_prepared_stores(directory, description, bootstrap, options.prepare);
+    format_prepared_stores(directory, description, bootstrap, options);
   } else {
     remove_file(directory.initial_state_file());  // A failed import may have left it.
     format_stores(directory, description);
@@ -349,6 +351,11 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
       names.name_node(other, "");
   }
   directory.write_description(*description);
+}
+
+std::int64_t default_start_time_ns() {
+  const auto midnight = std::chrono::ceil<std::chrono::days>(std::chrono::system_clock::now());
+  return std::chrono::nanoseconds(midnight.time_since_epoch()).count();
 }
 
 ClusterDescription settle_copy(const ClusterDirectory& directory, ClusterDescription description) {

@@ -28,7 +28,12 @@ struct CreationOptions {
   bool is_virtual = false;         // The folders of its databases stay empty.
   // Adds what only an imported cluster has to the finished bootstrap.
   std::function<void(pb::Bootstrap&)> amend_bootstrap = nullptr;
+  // A virtual cluster starts at this Unix time. With a seed, it is then the same at each creation.
+  std::optional<std::int64_t> start_time_ns = std::nullopt;
 };
+
+// Returns the next midnight in UTC, so that no file on this machine is from the cluster's future.
+std::int64_t default_start_time_ns();
 
 // Throws a Failure unless every property is known and in range. Writes nothing.
 void check_creation(const CreationOptions& options);

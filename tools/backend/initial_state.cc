@@ -46,10 +46,13 @@ void write_saved_states(const ClusterDirectory& directory, const ClusterState& s
 }  // namespace
 
 ClusterState write_initial_state(const ClusterDirectory& directory, const pb::Bootstrap& bootstrap,
-                                 const PrepareState& prepare) {
-  const std::uint32_t instance_base = std::random_device()() % kLargestInstanceBase;
+                                 const PrepareState& prepare,
+                                 std::optional<std::int64_t> start_time_ns) {
+  const std::uint32_t instance_base =
+      start_time_ns ? 0 : std::random_device()() % kLargestInstanceBase;
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
-  InitialState initial = prepared_state(bootstrap, instance_base, now.count(), prepare);
+  InitialState initial =
+      prepared_state(bootstrap, instance_base, start_time_ns.value_or(now.count()), prepare);
   MemberConfig config;
   config.self = initial.state.nodes().begin()->first;
   config.bootstrap = bootstrap;

@@ -18,9 +18,10 @@
 namespace failsim::cli {
 
 // Writes the state to the directory's initial_state_file(), for `failsim-node format`, and the
-// files of saved VMs to the volume. Returns the state.
+// files of saved VMs to the volume. Returns the state. With a start time, nothing in it is random.
 ClusterState write_initial_state(const ClusterDirectory& directory, const pb::Bootstrap& bootstrap,
-                                 const PrepareState& prepare);
+                                 const PrepareState& prepare,
+                                 std::optional<std::int64_t> start_time_ns);
 
 // Returns the instance that the node's next process must have, until the cluster has been ready.
 std::optional<std::uint32_t> reserved_instance(const ClusterDirectory& directory, NodeId node);

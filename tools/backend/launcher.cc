@@ -18,6 +18,7 @@
 #include "node/journal/action_journal.h"
 #include "storage/breakpoint_file.h"
 #include "tools/backend/client/control.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
 #include "tools/backend/client/registry.h"
@@ -169,6 +170,7 @@ void remove_content(const ClusterDirectory& directory) {
                                 directory.remote(),
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
+                                lockstep_folder(directory),
 directory.path() / node::ActionJournal::kFolder,
 directory.path() / incident::kEvidenceFile,
                                 directory.path() / kBreakpointsFolder,
@@ -287,6 +289,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.sandbox_memory = options.sandbox_memory;
   supervisor.strict = options.strict;
   supervisor.intercepts = options.intercepts;
+  supervisor.start_time_ns = options.birth.start_time_ns;
   supervisor.ready_file = options.ready_file;
   supervisor.make_backend = options.make_backend;
   return supervisor;

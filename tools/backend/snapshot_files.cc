@@ -181,19 +181,20 @@ ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
   ClusterDescription description = directory.description().value();
   description.nodes = saved->nodes;
   description.names = saved->names;
+  const bool is_durable = !description.is_virtual;
   with_file_errors([&] {
     replace_file(restore_marker(directory), name);
-    sync_folder(snapshots_folder(directory));
+    if (is_durable) sync_folder(snapshots_folder(directory));
     for (const std::string& folder : state_folders()) {
       if (!fs::exists(snapshot.path() / folder)) fs::remove_all(directory.path() / folder);
       for (const fs::path& path : state_in(directory.path() / folder)) fs::remove_all(path);
     }
     copy_state(snapshot.path(), directory.path());
     directory.write_description(description);
-    sync_state(directory.path());
+    if (is_durable) sync_state(directory.path());
     remove_file(directory.coverage_file());
     remove_file(restore_marker(directory));
-    sync_folder(snapshots_folder(directory));
+    if (is_durable) sync_folder(snapshots_folder(directory));
   });
   return description;
 }

@@ -63,6 +63,7 @@ class Supervisor final : public BackendHost {
   Children& children() override { return children_; }
   bool is_ready() const override { return ready_; }
   bool is_stopping() const override { return shutdown_.has_begun(); }
+  bool poll_input() override;
 
   void open();
   void register_cluster();
@@ -197,6 +198,9 @@ void Supervisor::start_all() {
     gateway_.emplace(options_.directory, *options_.winrm, options_.sandbox_memory, children_);
     say(start_sentence(gateway_->start()));
   }
+  // The simulation has formed already, and polling it in real time would make each run different.
+  are_nodes_ready_ = options_.is_in_lockstep();
+  if (are_nodes_ready_) return announce_if_ready();
   readiness_.start(options_.directory, options_.description, options_.directory.secret());
 }
 
@@ -232,6 +236,11 @@ void Supervisor::wait_until(steady_clock::time_point time) {
   io_.run_one_until(time);
   constexpr int kMostHandlers = 256;  // Busy clients must not keep the clock from advancing.
   for (int handlers = 0; handlers < kMostHandlers && io_.poll_one() != 0;) ++handlers;
+}
+
+bool Supervisor::poll_input() {
+  pollfd command = {listener_, POLLIN, 0};
+  return io_.poll() != 0 || ::poll(&command, 1, 0) != 0;
 }
 
 void Supervisor::take_signals() {
@@ -276,7 +285,8 @@ void Supervisor::announce_if_ready() {
 
 void Supervisor::take_command() {
   int connection = -1;
-  const std::optional<json::object> command = accept_command(listener_, connection);
+  const std::optional<json::object> command =
+      accept_command(listener_, connection, command_limit(options_.directory, std::chrono::seconds(1)));
   if (connection < 0) return;
   json::object answer;
   try {

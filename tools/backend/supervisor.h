@@ -35,6 +35,10 @@ struct SupervisorOptions {
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.
   std::function<void(const json::object&)> on_ready = nullptr;
+  std::optional<std::int64_t> start_time_ns = std::nullopt;  // See CreationOptions.
+
+  // The virtual cluster of a fault sweep is in lockstep (tools/backend/virtual/lockstep.h).
+  bool is_in_lockstep() const { return intercepts && description.is_virtual; }
 };
 
 // Returns when the cluster was taken down: 0, or 130 after a Control-C. A cluster that does not

@@ -1,6 +1,7 @@
 #include "tools/base/files.h"
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <cstdint>
 
@@ -13,6 +14,8 @@
 
 namespace failsim::cli {
 namespace {
+
+std::atomic<bool> syncs_files = true;
 
 const char* const kCheckDisk = "Check the permissions and the free space there.";
 
@@ -75,7 +78,7 @@ void replace_file(const fs::path& path, std::string_view content) {
       ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
   if (file < 0) fail_errno("Creating " + draft.string() + " failed", kCheckDisk);
   write_all(file, content, draft);
-  if (::fsync(file) != 0) {
+  if (syncs_files && ::fsync(file) != 0) {
     ::close(file);
     fail_errno("Writing " + draft.string() + " failed", kCheckDisk);
   }
@@ -83,6 +86,10 @@ void replace_file(const fs::path& path, std::string_view content) {
   if (::rename(draft.c_str(), path.c_str()) != 0) {
     fail_errno("Replacing " + path.string() + " failed", kCheckDisk);
   }
+}
+
+void stop_syncing_files() {
+  syncs_files = false;
 }
 
 void claim_directory(const fs::path& path) {

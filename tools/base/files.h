@@ -18,6 +18,9 @@ std::optional<std::string> read_own_file(const fs::path& path);
 
 // Readers see the former content or the new one, never a part. For the owner alone.
 void replace_file(const fs::path& path, std::string_view content);
+// From now on, replace_file() does not wait for the disk. This is for a process whose files are
+// worthless after a power failure.
+void stop_syncing_files();
 
 // Makes a directory one for its owner alone, with all that is in it: a link or a file of another user
 // is a Failure.

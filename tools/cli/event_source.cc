@@ -1,7 +1,6 @@
 #include "tools/cli/event_source.h"
 
 #include <iostream>
-#include <thread>
 
 #include <boost/json/serialize.hpp>
 
@@ -89,7 +88,7 @@ bool EventSource::wait_after(std::uint64_t number) {
     return true;
   } catch (const Failure& failure) {
     if (!is_absence(failure) || !context_.client().directory().supervised()) throw;
-    std::this_thread::sleep_for(kPauseWithoutQuorum);
+    context_.client().clock().pause_observer(kPauseWithoutQuorum);
     return false;
   }
 }

@@ -8,6 +8,8 @@ add_library(cluster_client STATIC
   directory.cc
   event_message.cc
   http.cc
+  intercepted_command.cc
+  lockstep_client.cc
   migration_control.cc
   node_process.cc
   nodes.cc

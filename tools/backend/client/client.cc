@@ -114,6 +114,7 @@ HttpAnswer Client::ask(std::uint32_t node, const std::string& method, const std:
 
 HttpAnswer Client::send(HttpRequest& request) {
   request.is_virtual = description_.is_virtual;
+  request.is_in_lockstep = clock_.is_in_lockstep();
   const ClusterClock::TimePoint began = clock_.now();
   HttpAnswer answer = exchange(request);
   clock_.has_waited_until(began + answer.virtual_time);

@@ -4,6 +4,8 @@
 #include <thread>
 
 #include "tools/backend/client/control.h"
+#include "tools/backend/client/http.h"
+#include "tools/backend/client/lockstep_client.h"
 
 namespace failsim::cli {
 namespace {
@@ -16,11 +18,23 @@ ClusterClock::Nanoseconds& skipped_by_thread() {
 
 }  // namespace
 
-ClusterClock::Nanoseconds ClusterClock::skipped() const {
-  return is_virtual_ ? skipped_by_thread() : Nanoseconds(0);
+ClusterClock::ClusterClock(ClusterDirectory directory, bool is_virtual)
+    : directory_(std::move(directory)),
+      is_virtual_(is_virtual),
+      page_(is_virtual ? lockstep_page(directory_) : nullptr) {}
+
+ClusterClock::TimePoint ClusterClock::now() const {
+  const Nanoseconds system = std::chrono::steady_clock::now().time_since_epoch();
+  return TimePoint(Nanoseconds(now_ns(system.count())));
+}
+
+std::int64_t ClusterClock::now_ns(std::int64_t system_ns) const {
+  if (is_in_lockstep()) return page_->steady_ns;
+  return system_ns + (is_virtual_ ? skipped_by_thread().count() : 0);
 }
 
 ClusterClock::Nanoseconds ClusterClock::wall_time() const {
+  if (is_in_lockstep()) return Nanoseconds(page_->unix_ns.load());
   if (!is_virtual_) return std::chrono::system_clock::now().time_since_epoch();
   const json::object answer = command_supervisor(directory_, {{"command", "wall-time"}});
   return Nanoseconds(answer.at("ns").to_number<std::int64_t>());
@@ -37,6 +51,10 @@ void ClusterClock::sleep(Nanoseconds duration, const std::function<void(Nanoseco
   }
 }
 
+void ClusterClock::pause_observer(Nanoseconds duration) {
+  is_in_lockstep() ? sleep(duration) : std::this_thread::sleep_for(duration);
+}
+
 void ClusterClock::wait_for_change(Nanoseconds pause, TimePoint deadline) {
   if (is_virtual_)
     pause = std::max<Nanoseconds>(std::chrono::milliseconds(250), unchanged_for_ / 4);
@@ -49,6 +67,15 @@ ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_chan
   if (!is_virtual_) {
     std::this_thread::sleep_for(std::min<Nanoseconds>(most, std::chrono::milliseconds(250)));
     return now() - began;
+  }
+  if (is_in_lockstep()) {
+    LockstepConnection(directory_)
+        .wait({.value = (began + most).time_since_epoch().count(),
+               .ends_at_change = ends_at_change,
+               .is_from_sweep = is_sweep_process()});
+    const Nanoseconds passed = now() - began;
+    unchanged_for_ = ends_at_change && passed >= most ? unchanged_for_ + passed : Nanoseconds(0);
+    return passed;
   }
   const json::object answer = command_supervisor(
       directory_,

@@ -3,13 +3,16 @@
 //
 // The clock counts real time and all skips of the calling thread, including those during its
 // requests. A time limit therefore means the same on both backends, and never expires because
-// another client has skipped time.
+// another client has skipped time. In lockstep (lockstep_protocol.h), the clock is the cluster's
+// own, and real time does not count.
 #pragma once
 
 #include <chrono>
 #include <functional>
+#include <memory>
 
 #include "tools/backend/client/directory.h"
+#include "tools/backend/client/lockstep_protocol.h"
 
 namespace failsim::cli {
 
@@ -18,11 +21,12 @@ class ClusterClock {
   using TimePoint = std::chrono::steady_clock::time_point;
   using Nanoseconds = std::chrono::nanoseconds;
 
-  ClusterClock(ClusterDirectory directory, bool is_virtual)
-      : directory_(std::move(directory)), is_virtual_(is_virtual) {}
+  ClusterClock(ClusterDirectory directory, bool is_virtual);
 
-  TimePoint now() const { return std::chrono::steady_clock::now() + skipped(); }
-  Nanoseconds skipped() const;
+  bool is_in_lockstep() const { return page_ != nullptr; }
+  TimePoint now() const;
+  // Returns the time on this clock, given the present time on a monotonic clock of the system.
+  std::int64_t now_ns(std::int64_t system_ns) const;
   // Returns the nodes' Unix time, without what `time advance` has added.
   Nanoseconds wall_time() const;
 
@@ -34,6 +38,9 @@ class ClusterClock {
   // is none.
   void wait_for_change(Nanoseconds pause, TimePoint deadline = TimePoint::max());
 
+  // Pauses a client that only observes the cluster, and so skips no time unless it is in lockstep.
+  void pause_observer(Nanoseconds duration);
+
   // A request has lasted until this time, which a virtual cluster may have skipped to.
   void has_waited_until(TimePoint time) const;
 
@@ -43,6 +50,7 @@ class ClusterClock {
 
   ClusterDirectory directory_;
   bool is_virtual_;
+  std::shared_ptr<const lockstep::Page> page_;
   Nanoseconds unchanged_for_{0};
 };
 

@@ -9,6 +9,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "tools/backend/client/lockstep_client.h"
+
 namespace failsim::cli {
 namespace {
 
@@ -70,6 +72,10 @@ const sockaddr* generic(const sockaddr_un& address) {
 
 }  // namespace
 
+std::chrono::seconds command_limit(const ClusterDirectory& directory, std::chrono::seconds usual) {
+  return fs::exists(lockstep_folder(directory)) ? std::chrono::minutes(10) : usual;
+}
+
 int listen_in(const fs::path& directory, const char* name, int type) {
   const DirectoryHandle handle(directory);
   ::unlinkat(handle.get(), name, 0);
@@ -84,14 +90,25 @@ int listen_in(const fs::path& directory, const char* name, int type) {
   return listener;
 }
 
+int connect_in(const fs::path& directory, const char* name, int type) {
+  const DirectoryHandle handle(directory);
+  const int socket = ::socket(AF_UNIX, type | SOCK_CLOEXEC, 0);
+  if (socket < 0) fail_errno("Opening a socket failed", "Check the limit of open files.");
+  const sockaddr_un address = handle.address(name);
+  if (::connect(socket, generic(address), sizeof address) == 0) return socket;
+  ::close(socket);
+  return -1;
+}
+
 int listen_for_commands(const fs::path& directory) {
   return listen_in(directory, kName, SOCK_STREAM);
 }
 
-std::optional<json::object> accept_command(int listener, int& connection) {
+std::optional<json::object> accept_command(int listener, int& connection,
+                                           std::chrono::seconds limit) {
   connection = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
   if (connection < 0) return std::nullopt;
-  limit_waiting(connection, 1);
+  limit_waiting(connection, limit.count());
   return parse_object(receive_line(connection));
 }
 
@@ -102,12 +119,10 @@ void answer_command(int connection, const json::object& answer) {
 
 json::object command_supervisor(const ClusterDirectory& directory, const json::object& command,
                                 std::chrono::seconds limit) {
-  const DirectoryHandle handle(directory.path());
-  const int socket = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const sockaddr_un address = handle.address(kName);
+  const int socket = connect_in(directory.path(), kName, SOCK_STREAM);
   std::optional<json::object> answer;
-  if (socket >= 0 && ::connect(socket, generic(address), sizeof address) == 0) {
-    limit_waiting(socket, limit.count());
+  if (socket >= 0) {
+    limit_waiting(socket, command_limit(directory, limit).count());
     if (send_line(socket, json::serialize(command))) answer = parse_object(receive_line(socket));
   }
   if (socket >= 0) ::close(socket);

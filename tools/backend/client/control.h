@@ -29,15 +29,22 @@
 
 namespace failsim::cli {
 
+// Returns how long one side waits for the other. In lockstep, that is much longer than usual,
+// because a busy machine must not change a run.
+std::chrono::seconds command_limit(const ClusterDirectory& directory, std::chrono::seconds usual);
+
 // A listening socket in the directory; a former one there is replaced.
 int listen_for_commands(const fs::path& directory);
 
 // The same for another socket in the directory, of this type. The socket does not block.
 int listen_in(const fs::path& directory, const char* name, int type);
+// Returns a blocking connection to such a socket, or -1 if nobody listens.
+int connect_in(const fs::path& directory, const char* name, int type);
 
 // The next command on the listening socket, or nothing if the peer said none; `connection` takes
 // the answer.
-std::optional<json::object> accept_command(int listener, int& connection);
+std::optional<json::object> accept_command(int listener, int& connection,
+                                           std::chrono::seconds limit = std::chrono::seconds(1));
 void answer_command(int connection, const json::object& answer);
 
 // Sends a command to the supervisor of the directory and returns its answer; a Failure if it says

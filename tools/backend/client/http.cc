@@ -1,5 +1,6 @@
 #include "tools/backend/client/http.h"
 
+#include <cstdlib>
 #include <memory>
 
 #include <boost/asio/connect.hpp>
@@ -8,8 +9,12 @@
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http.hpp>
+#include <unistd.h>
 
+#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "node/api/interception.h"
+#include "node/api/request_origin.h"
 #include "node/guard/handshake.h"
 #include "node/http/virtual_time_headers.h"
 #include "tools/base/errors.h"
@@ -40,6 +45,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     message_.version(11);
     message_.set(http::field::host, request.address + ":" + std::to_string(request.port));
     message_.set(http::field::user_agent, user_agent());
+    if (!request_origin().empty() && request_origin().size() <= node::kLongestOrigin)
+      message_.set("Request-Origin", as_one_line(request_origin()));
     message_.keep_alive(false);
     if (!request.request_id.empty()) message_.set("Request-Id", request.request_id);
     if (!request.body.empty()) message_.set(http::field::content_type, "application/json");
@@ -51,7 +58,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     message_.prepare_payload();
     parser_.body_limit(kMaximumAnswer);
     endpoint_ = {asio::ip::make_address(request.address), request.port};
-    stream_.expires_after(request.timeout);
+    if (!request.is_in_lockstep) stream_.expires_after(request.timeout);
   }
 
   void begin() {
@@ -119,8 +126,24 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
 
 }  // namespace
 
+void add_command_to_user_agent(const std::string& command) {
+  user_agent() += " (" + command + "; " + std::to_string(::getpid()) + ")";
+}
+
 void set_user_agent(const std::string& name) {
   user_agent() = name;
+}
+
+std::string& request_origin() {
+  thread_local std::string origin = [] {
+    const char* const inherited = std::getenv(node::kOriginVariable);
+    return inherited == nullptr ? "" : inherited;
+  }();
+  return origin;
+}
+
+bool is_sweep_process() {
+  return user_agent() == node::kSweepUserAgent;
 }
 
 HttpAnswer exchange(const HttpRequest& request) {

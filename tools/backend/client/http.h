@@ -24,6 +24,7 @@ struct HttpRequest {
   std::string body;                         // JSON; empty = none
   std::chrono::milliseconds timeout{5000};  // of the whole exchange
   bool is_virtual = false;                  // If set, the timeout also applies to virtual time.
+  bool is_in_lockstep = false;              // If set, it applies only to virtual time.
 };
 
 enum class Transport {
@@ -51,6 +52,13 @@ std::function<void()> begin_exchange(boost::asio::io_context& context, const Htt
 
 // Sets the User-Agent of all requests of this process. Call it before any thread starts.
 void set_user_agent(const std::string& name);
+// Appends " (COMMAND; PID)", by which a fault sweep recognises the requests of one command.
+void add_command_to_user_agent(const std::string& command);
+// Returns true if this process has the User-Agent of a fault sweep.
+bool is_sweep_process();
+// Returns the header Request-Origin of this thread's requests, which the caller may change. At
+// first, it comes from the environment (node/api/request_origin.h).
+std::string& request_origin();
 
 // The text as a part of a path or the value of a query parameter.
 std::string percent_encoded(const std::string& text);

@@ -2,7 +2,11 @@
 add_library(virtual_backend STATIC
   cluster_image.cc
   evidence_saver.cc
+  lockstep.cc
+  lockstep_requests.cc
+  lockstep_socket.cc
   node_files.cc
+  program_watch.cc
   simulated_faults.cc
   simulated_node.cc
   virtual_backend.cc

@@ -12,6 +12,7 @@
 #include "node/journal/action_journal.h"
 #include "node/runtime/local_events.h"
 #include "tools/backend/supervisor.h"
+#include "tools/backend/virtual/lockstep_requests.h"
 
 namespace failsim::cli {
 namespace {
@@ -45,6 +46,7 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
       faults_(around.faults),
       record_journal_(host_.options().directory.path()),
       backend_(around.backend),
+      lockstep_(around.lockstep),
       self_(self),
       incarnation_(process().incarnation()),
       started_at_(world_.now()),
@@ -60,6 +62,7 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
                                          control_config())) {
   const SupervisorOptions& options = host_.options();
   const node::Endpoint address{options.description.node_address(self), kApiPort};
+  if (lockstep_) intercept_requests();
   listen(address, false);
   files_.log(member(), "api: " + world_.names().node(self) +
                            " is simulated, and serves its HTTP API on " + address.text());
@@ -74,13 +77,38 @@ SimulatedNode::~SimulatedNode() {
 
 node::ControlConfig SimulatedNode::control_config() {
   const SupervisorOptions& options = host_.options();
-  return {{node::command_line_program(), options.directory.path(), "",
-           std::bind_front(&SimulatedNode::call_after_real_time, this)},
+  // In lockstep, time stands still until the end of a command is noticed, even by a frozen node.
+  const auto poll_later = [this](Duration delay, const std::function<void()>& call) {
+    if (!lockstep_) return call_after_real_time(delay, call);
+    node::call_after(host_.io(), delay, [alive = std::weak_ptr(alive_), call] {
+      if (!alive.expired()) call();
+    });
+  };
+  return {{node::command_line_program(), options.directory.path(), "", poll_later},
           options.faults,
           true};
 }
 
 // ---- Clients ------------------------------------------------------------------------------------
+
+node::HttpHandler SimulatedNode::while_alive(node::HttpHandler serve) {
+  return [this, alive = std::weak_ptr(alive_), serve = std::move(serve)](
+             const node::HttpRequest& request, const node::Respond& respond) {
+    if (alive.expired()) return respond(node::no_response());
+    in_process(std::bind_front(serve, request, respond))();
+  };
+}
+
+void SimulatedNode::intercept_requests() {
+  const auto find_node = [this, alive = std::weak_ptr(alive_)]() -> const node::NodeService* {
+    return alive.expired() ? nullptr : this;
+  };
+  auto intercepting =
+      node::with_interception(while_alive(handler_), host_.io(), host_.options().directory.path(),
+                              find_node, interception_turns(lockstep_));
+  if (!intercepting) fail(intercepting.error());
+  handler_ = intercepting.take();
+}
 
 // An idle connection can outlive the node, and is closed at its next request.
 void SimulatedNode::listen(const node::Endpoint& at, bool uses_tls) {
@@ -99,12 +127,12 @@ void SimulatedNode::listen(const node::Endpoint& at, bool uses_tls) {
     if (!certificate) fail(certificate.error());
     config.tls = certificate.take();
   }
-  auto server = node::HttpServer::open(
-      host_.io(), config,
-      [this, alive](const node::HttpRequest& request, const node::Respond& respond) {
-        if (alive.expired()) return respond(node::no_response());
-        in_process(std::bind_front(&SimulatedNode::receive, this, request, respond))();
-      });
+  node::HttpHandler handler = while_alive(std::bind_front(&SimulatedNode::receive, this));
+  if (lockstep_) {
+    handler = with_lockstep(std::move(handler), lockstep_);
+    config.limits.request_time = config.limits.response_time = std::chrono::hours(1);
+  }
+  auto server = node::HttpServer::open(host_.io(), config, std::move(handler));
   if (!server) fail(server.error());
   servers_.push_back(server.take());
 }
@@ -185,6 +213,7 @@ void SimulatedNode::call_after(Duration delay, std::function<void()> call) {
 }
 
 void SimulatedNode::call_after_real_time(Duration delay, std::function<void()> call) {
+  if (lockstep_) return call_after(delay, std::move(call));
   node::call_after(host_.io(), delay, in_process(std::move(call)));
 }
 

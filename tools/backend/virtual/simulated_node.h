@@ -12,6 +12,7 @@
 #include "node/loop/pending_requests.h"
 #include "node/page/dashboard.h"
 #include "node/page/process_backend.h"
+#include "tools/backend/virtual/lockstep.h"
 #include "tools/backend/virtual/node_files.h"
 #include "tools/backend/virtual/simulated_faults.h"
 #include "tools/backend/virtual/virtual_clock.h"
@@ -28,6 +29,7 @@ class SimulatedNode final : private node::NodeService {
     const NodeFiles& files;
     const SimulatedFaults& faults;
     const Backend& backend;
+    std::shared_ptr<Lockstep> lockstep;  // It may be null.
   };
 
   // Throws a Failure if the address cannot be used.
@@ -94,6 +96,9 @@ class SimulatedNode final : private node::NodeService {
   sim::Process& process() const { return *world_.computer(self_); }
   const Member& member() const { return process().member(); }
   node::ControlConfig control_config();
+  void intercept_requests();
+  // Returns a handler that waits while the node is frozen, and that may outlive the node.
+  node::HttpHandler while_alive(node::HttpHandler serve);
   void listen(const node::Endpoint& at, bool uses_tls);
   void receive(const node::HttpRequest& request, const node::Respond& respond);
   void serve_api(const node::HttpRequest& request, node::Respond respond);
@@ -111,6 +116,7 @@ class SimulatedNode final : private node::NodeService {
   const SimulatedFaults& faults_;
   node::RecordJournal record_journal_;
   const Backend& backend_;
+  const std::shared_ptr<Lockstep> lockstep_;
   const NodeId self_;
   const std::uint32_t boot_ = world_.boot_of(self_);
   const std::int64_t booted_ns_ = files_.wall_time();

@@ -14,6 +14,7 @@
 #include "tools/backend/supervisor.h"
 #include "tools/backend/virtual/cluster_image.h"
 #include "tools/backend/virtual/evidence_saver.h"
+#include "tools/backend/virtual/lockstep_socket.h"
 #include "tools/backend/virtual/simulated_faults.h"
 #include "tools/backend/virtual/simulated_node.h"
 
@@ -25,6 +26,7 @@ constexpr Duration kFormingLimit = 60 * kSecond;
 struct AcrossResets {
   std::map<std::string, ClusterImage> images;
   bool is_paused = false;
+  MakeProbe make_probe;
 };
 
 Recording read_database(const fs::path& file) {
@@ -63,6 +65,8 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   std::int64_t first_wall_time() const;
   sim::WorldConfig world_config();
   bool has_formed() const;
+  void give_head_start(NodeId member);
+  void note_change();
   void admit(NodeId member);
   void retire_evicted();
   // Brings the nodes' servers and the published processes up to date with the simulation.
@@ -79,10 +83,12 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   const std::int64_t wall_time_origin_;
   sim::World world_;
   VirtualClock clock_;
+  std::shared_ptr<Lockstep> lockstep_;  // It is null unless the cluster belongs to a fault sweep.
   NodeFiles files_;
   SimulatedFaults faults_;
   EvidenceSaver evidence_{host_, world_};
   std::map<NodeId, std::unique_ptr<SimulatedNode>> nodes_;
+  std::unique_ptr<Probe> probe_;
   bool have_processes_changed_ = false;
   bool is_restoring_ = false;
 };
@@ -95,11 +101,16 @@ VirtualBackend::VirtualBackend(BackendHost& host, std::shared_ptr<AcrossResets> 
       world_(world_config()),
       clock_(world_, [this] { follow(); }),
       files_(host, [this] { return wall_time_origin_ + world_.now(); }),
-      faults_(host, world_, world_.bootstrap().cluster_id(), [this] { clock_.notify(); }) {
+      faults_(host, world_, world_.bootstrap().cluster_id(), [this] { note_change(); }) {
   remove_file(directory_.initial_state_file());
   if (const ClusterImage* image = restored_image()) restore_image(*image, directory_, world_);
   retire_evicted();
   clock_.set_paused(kept_->is_paused);
+  if (host.options().is_in_lockstep()) {
+    stop_syncing_files();
+    lockstep_ = std::make_shared<Lockstep>(host, world_, clock_);
+    serve_lockstep_socket(host, lockstep_);
+  }
 }
 
 const ClusterImage* VirtualBackend::restored_image() const {
@@ -110,7 +121,8 @@ const ClusterImage* VirtualBackend::restored_image() const {
 std::int64_t VirtualBackend::first_wall_time() const {
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
   const ClusterImage* const image = restored_image();
-  return std::max(now.count(), image == nullptr ? 0 : image->wall_time_ns);
+  return std::max(host_.options().start_time_ns.value_or(now.count()),
+                  image == nullptr ? 0 : image->wall_time_ns);
 }
 
 sim::WorldConfig VirtualBackend::world_config() {
@@ -141,10 +153,22 @@ sim::WorldConfig VirtualBackend::world_config() {
 // ---- Machines -----------------------------------------------------------------------------------
 
 void VirtualBackend::start_all(const std::vector<NodeId>& members) {
+  if (lockstep_ && restored_image() != nullptr) give_head_start(members.front());
   for (const NodeId member : members) world_.start(member);
   world_.run_until([this] { return has_formed(); }, kFormingLimit);
   for (const NodeId member : members) admit(member);  // The sites are known only now.
   follow();
+  if (lockstep_) lockstep_->publish_time();
+}
+
+// As on real processes, the first node is the first to start an election after a reset.
+void VirtualBackend::give_head_start(NodeId member) {
+  world_.start(member);
+  if (!world_.is_running(member)) return;
+  const Duration until_election =
+      world_.member(member).log().next_deadline() - world_.process(member)->local_now();
+  if (until_election > kMillisecond && until_election < kFormingLimit)
+    world_.run_for(until_election - kMillisecond);
 }
 
 bool VirtualBackend::has_formed() const {
@@ -245,7 +269,12 @@ void VirtualBackend::stepped(const Member& member, const Effects& effects) {
   for (const node::StepLogLine& line : node::log_lines_of_step(member, effects))
     files_.log(member, line.text, line.level);
   if (effects.durable.applied || !effects.new_events.empty() || !effects.trace.empty())
-    clock_.notify();
+    note_change();
+}
+
+void VirtualBackend::note_change() {
+  clock_.notify();
+  if (lockstep_) lockstep_->cluster_changed();
 }
 
 void VirtualBackend::ending(const sim::Process& process) {
@@ -256,7 +285,7 @@ void VirtualBackend::ending(const sim::Process& process) {
 
 void VirtualBackend::changed() {
   have_processes_changed_ = true;
-  clock_.notify();
+  note_change();
 }
 
 void VirtualBackend::follow() {
@@ -268,7 +297,8 @@ void VirtualBackend::follow() {
       if (!world_.is_on(member) || nodes_.contains(member)) continue;
       try {
         nodes_[member] = std::make_unique<SimulatedNode>(
-            SimulatedNode::Surroundings{host_, world_, clock_, files_, faults_, *this}, member);
+            SimulatedNode::Surroundings{host_, world_, clock_, files_, faults_, *this, lockstep_},
+            member);
       } catch (const Failure& failure) {  // A real node ends, too, if it cannot listen.
         if (!host_.is_ready()) throw;
         files_.log(world_.computer(member)->member(), failure.error.message);
@@ -278,10 +308,12 @@ void VirtualBackend::follow() {
     host_.publish();
   }
   for (const auto& [member, node] : nodes_) node->follow();
+  if (probe_) probe_->look();
 }
 
 Backend::Clock::time_point VirtualBackend::advance() {
   if (host_.is_stopping()) return Clock::time_point::max();
+  if (lockstep_) return lockstep_->advance();
   const Clock::time_point due = clock_.advance([this] {
     TimeNeed need = host_.is_ready() ? TimeNeed::kNone : TimeNeed::kRealTime;
     for (const auto& [member, node] : nodes_) need = std::max(need, node->time_need());
@@ -306,6 +338,11 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
   if (name == "time-run") return run_time(command);
   if (name == "wall-time") return json::object{{"ns", files_.wall_time()}};
   if (name == "guests") return json::object{{"executing", executing_guests()}};
+  if (name == "probe-stop" && probe_) return std::exchange(probe_, nullptr)->findings();
+  if (name == "probe-start" && kept_->make_probe) {
+    probe_ = kept_->make_probe(world_, command);
+    return json::object();
+  }
   if (name == "save-evidence") {
     if (const auto error = evidence_.save()) fail(*error);
     return json::object();
@@ -327,14 +364,15 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
     fail(Code::kNotFound, "This virtual cluster has not saved that snapshot.",
          "A virtual cluster keeps its snapshots in memory, so they cannot be copied.");
   }
+  if (name == "snapshot-reset" && lockstep_ && lockstep_->programs().has_programs()) {
+    fail(Code::kInvalidState, "A program in virtual time cannot reset its cluster to a snapshot.",
+         "Run it with --on processes.");
+  }
   is_restoring_ = name == "snapshot-reset";
   return std::nullopt;
 }
 
-// A change reaches the nodes one after another, and often leads to more. The client reads them all
-// at once.
 json::object VirtualBackend::run_time(const json::object& command) {
-  constexpr Duration kAfterChange = 20 * kMillisecond;
   const auto most = command.at("ns").to_number<Duration>();
   const bool ends_at_change = command.at("ends_at_change").as_bool();
   bool has_changed = false;
@@ -381,15 +419,18 @@ void VirtualBackend::save_snapshot(const std::string& name) {
   });
   // Nodes that have stored the same entries share their state after a reset.
   constexpr Duration kReplicationTime = 50 * kMillisecond;
-  clock_.skip(kReplicationTime, [] { return false; });
+  for (Duration left = kReplicationTime; left > 0;) left -= clock_.skip(left, [] { return false; });
+  if (lockstep_) lockstep_->publish_time();
   copy_to_snapshot_draft(directory_, name, files_.wall_time());
   kept_->images.insert_or_assign(name, take_image(world_, files_.wall_time()));
 }
 
 }  // namespace
 
-MakeBackend virtual_backend_factory() {
-  return [kept = std::make_shared<AcrossResets>()](BackendHost& host) {
+MakeBackend virtual_backend_factory(MakeProbe make_probe) {
+  const auto kept = std::make_shared<AcrossResets>();
+  kept->make_probe = std::move(make_probe);
+  return [kept](BackendHost& host) {
     return std::make_unique<VirtualBackend>(host, kept);
   };
 }

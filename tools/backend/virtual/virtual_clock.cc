@@ -15,14 +15,14 @@ Duration VirtualClock::skip(Duration most, const std::function<bool()>& is_done)
   const Time began = world_.now();
   const RealClock::time_point began_really = RealClock::now();
   sim::EventQueue& queue = world_.queue();
-  while (queue.run_next(began + most)) {
+  for (Time end = began + most; queue.run_next(end);) {
     if (std::exchange(has_news_, false)) {
       follow_();
-      if (is_done()) break;
+      if (is_done()) end = world_.now();
     }
     if (queue.executed() % kEventsBetweenClockReads == 0 &&
         RealClock::now() > began_really + kTimeSlice)
-      break;
+      end = world_.now();
   }
   return world_.now() - began;
 }

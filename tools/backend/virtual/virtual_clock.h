@@ -3,6 +3,8 @@
 // Virtual time follows real time unless the clock is paused, and skips ahead while a client waits.
 // No call computes for long, so that the supervisor stays responsive. A simulation that is slower
 // than real time falls behind, and does not make up for it.
+//
+// Lockstep (lockstep.h) paces the cluster of a fault sweep instead, and uses only skip().
 #pragma once
 
 #include <chrono>
@@ -12,6 +14,10 @@
 #include "tools/backend/simulation/world.h"
 
 namespace failsim::cli {
+
+// A change reaches the nodes one after another, and often leads to more. A client that waits for a
+// change waits this much longer, and reads them all at once.
+inline constexpr Duration kAfterChange = 20 * kMillisecond;
 
 // What the waiting clients need. The greatest need counts.
 enum class TimeNeed : std::uint8_t { kNone, kRealTime, kSkip };
@@ -31,6 +37,7 @@ class VirtualClock {
   void set_paused(bool is_paused) { is_paused_ = is_paused; }
 
   // Skips at most this time, and returns how much it has skipped. `is_done` is checked after news.
+  // A skip never ends between two events of the same instant.
   Duration skip(Duration most, const std::function<bool()>& is_done);
 
   // Lets the time pass that is due, and returns when it should be called again.

@@ -7,6 +7,7 @@
 #include "node/model/classes.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
+#include "tools/backend/client/intercepted_command.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
@@ -139,7 +140,10 @@ void report(Context& context, const std::string& name, pid_t pid, const std::str
 int kill(Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
   const NodeId member = node_number(context.directory(), name);
-  report(context, name, cut_power(context.directory(), member), "was killed");
+  pid_t pid = 0;
+  perform_intercepted(context.directory(), {"node kill", {name}, {}},
+                      [&] { pid = cut_power(context.directory(), member); });
+  report(context, name, pid, "was killed");
   return 0;
 }
 
@@ -156,7 +160,9 @@ std::string outcome_of_stop(const request::Typed& command) {
 int stop(const std::string& verb, Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
   const request::Typed command = command_typed(verb, arguments);
-  const StoppedNode node = run_node_stop(context.client(), command);
+  StoppedNode node;
+  perform_intercepted(context.directory(), command,
+                      [&] { node = run_node_stop(context.client(), command); });
   if (!node.drain_problem.empty()) context.output().message(node.drain_problem);
   report(context, name, node.pid, outcome_of_stop(command));
   return 0;
@@ -164,7 +170,9 @@ int stop(const std::string& verb, Context& context, const Arguments& arguments) 
 
 int keep_on(Context& context, const Arguments& arguments) {
   const std::string name = member_in(context, arguments);
-  cancel_shutdown(context.directory(), node_number(context.directory(), name));
+  const NodeId member = node_number(context.directory(), name);
+  perform_intercepted(context.directory(), {"node cancel-shutdown", {name}, {}},
+                      [&] { cancel_shutdown(context.directory(), member); });
   const pid_t pid = process_of_node(context.directory(), name).value_or(NodeProcess()).pid;
   report(context, name, pid, "stays on");
   return 0;
@@ -200,7 +208,9 @@ int start(Context& context, const Arguments& arguments) {
         "restarts every VM, and discards the changes that " +
         member_in(context, arguments) + " does not have.");
   }
-  const StartedNode node = run_node_start(context.client(), command);
+  StartedNode node;
+  perform_intercepted(context.directory(), command,
+                      [&] { node = run_node_start(context.client(), command); });
   report(context, node_in(context, arguments), node.pid,
          node.was_running ? "has joined"
          : node.pid == 0  ? "is booting"

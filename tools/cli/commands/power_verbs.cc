@@ -1,5 +1,6 @@
 // The commands `cluster stop` and `cluster start`. Unlike `down` and `up`, they leave the
 // supervisor and the gateway running, so a remote client can use them.
+#include "tools/backend/client/intercepted_command.h"
 #include "tools/backend/operations/node_commands.h"
 #include "tools/cli/verb.h"
 
@@ -13,13 +14,19 @@ int report_power(Context& context, const std::string& outcome, const json::array
 }
 
 int stop_cluster(Context& context, const Arguments& arguments) {
-  return report_power(context, " has stopped.",
-                      stop_all_nodes(context.client(), arguments.flag("--service")));
+  json::array nodes;
+  perform_intercepted(context.directory(), command_typed("cluster stop", arguments), [&] {
+    nodes = stop_all_nodes(context.client(), arguments.flag("--service"));
+  });
+  return report_power(context, " has stopped.", nodes);
 }
 
 int start_cluster(Context& context, const Arguments& arguments) {
-  return report_power(context, " runs.",
-                      start_all_nodes(context.client(), arguments.flag("--service")));
+  json::array nodes;
+  perform_intercepted(context.directory(), command_typed("cluster start", arguments), [&] {
+    nodes = start_all_nodes(context.client(), arguments.flag("--service"));
+  });
+  return report_power(context, " runs.", nodes);
 }
 
 }  // namespace

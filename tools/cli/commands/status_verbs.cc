@@ -1,7 +1,6 @@
 // The command `status`, which reads the state of the whole cluster once or repeatedly.
 #include <chrono>
 #include <iostream>
-#include <thread>
 
 #include <boost/json/serialize.hpp>
 #include <unistd.h>
@@ -82,7 +81,7 @@ json::object status_or_error(Context& context) {
                 << std::flush;
     }
     shown = text;
-    std::this_thread::sleep_for(kWatchPause);
+    context.client().clock().pause_observer(kWatchPause);
   }
 }
 

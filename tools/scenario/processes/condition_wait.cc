@@ -104,7 +104,7 @@ ConditionWait::ConditionWait(const ClusterDirectory& directory,
     : client_(directory, description, kWaitRequestLimit),
       condition_(std::move(condition)),
       since_(since),
-      began_(observation_clock() + client_.clock().skipped().count()),
+      began_(client_.clock().now_ns(observation_clock())),
       cluster_(directory, description, kBetweenConditionLooks),
       view_(cluster_, scenario::Version::k2),
       watch_(std::in_place, condition_, cluster_, view_.values(), began_, UINT64_MAX) {}

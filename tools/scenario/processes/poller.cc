@@ -110,7 +110,7 @@ void Poller::wait(Duration at_most) {
 }
 
 Time Poller::now() const {
-  return observation_clock() + clock_.skipped().count();
+  return clock_.now_ns(observation_clock());
 }
 
 void Poller::poll_simulation() {

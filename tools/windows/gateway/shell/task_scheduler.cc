@@ -7,9 +7,11 @@
 #include <thread>
 
 #include <boost/json/serialize.hpp>
+#include <unistd.h>
 
 #include "cluster/base/units.h"
 #include "node/base/log.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/windows/gateway/shell/host.h"
 
 namespace failsim::remote {
@@ -112,6 +114,8 @@ class TaskScheduler {
     if (!computer) return;
     json::object boot = cli::to_json(computer->process->mark);
     boot["instance"] = computer->process->instance;
+    // A cluster in lockstep has the same instances after each reset, but a new gateway.
+    if (cli::lockstep_page(directory_) != nullptr) boot["gateway"] = ::getpid();
     if (boots_[node_name(node)] == boot || cli::is_stopped(*computer->process)) return;
     const auto description = directory_.description();
     if (!description) return;
@@ -173,13 +177,26 @@ class TaskScheduler {
 
 TaskScheduler* task_scheduler = nullptr;
 
+// Polling in real time would send requests at other virtual times in each run.
+[[noreturn]] void notice_boots_in_lockstep(const cli::ClusterDirectory& directory) {
+  const cli::LockstepConnection clock(directory);
+  clock.wait(
+      {.value = cli::lockstep_page(directory)->steady_ns + 1, .verb = lockstep::Verb::kDeadline});
+  while (true) {
+    task_scheduler->notice_boots();
+    clock.wait({.value = INT64_MAX, .verb = lockstep::Verb::kDeadline, .ends_at_change = 1});
+  }
+}
+
 }  // namespace
 
 void open_task_scheduler(const cli::ClusterDirectory& directory, const Sandbox& sandbox,
                          bool watches_boots) {
   task_scheduler = new TaskScheduler(directory, sandbox, watches_boots);
   if (!watches_boots) return;
-  std::thread([] {
+  std::thread([directory] {
+    if (cli::lockstep_page(directory) != nullptr)
+      return log_task_failure([&] { notice_boots_in_lockstep(directory); });
     while (true) {
       log_task_failure([] { task_scheduler->notice_boots(); });
       std::this_thread::sleep_for(kBetweenBootChecks);

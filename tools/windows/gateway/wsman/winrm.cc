@@ -120,7 +120,8 @@ class Winrm {
         computer = *owner;
       }
       while (computer.process && cli::is_stopped(*computer.process)) {
-        std::this_thread::sleep_for(kWhileFrozen);
+        cli::ClusterClock(hosts.directory(), computer.process->is_simulated)
+            .pause_observer(kWhileFrozen);
       }
       if (computer.is_gone()) return node::no_response();
       request = parse_request(xml);

@@ -1,0 +1,63 @@
+// The protocol between a virtual cluster in lockstep and the programs that share its clock
+// (tools/backend/virtual/lockstep.h). This header needs no library, so a preloaded one can use it.
+//
+// The folder kFolder of the cluster's directory contains a Page and a SOCK_SEQPACKET socket. The
+// folder and the page outlive a reset, but connections do not. A connection has one wait at a time:
+// the client sends a Message, and receives a Reply when the wait is over. Another message replaces
+// the wait, and closing the connection cancels it.
+//
+// A program never says that it is busy, or that it waits for a child, a pipe or a response. The
+// backend asks the kernel whether any of its threads can run.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+
+namespace failsim::lockstep {
+
+inline constexpr char kFolder[] = "clock";
+inline constexpr char kPageFile[] = "page";
+inline constexpr char kSocketFile[] = "socket";
+
+// Each request of a program takes this long to arrive, so that a polling loop makes progress.
+inline constexpr std::int64_t kRequestCostNs = 10'000'000;
+
+// Only the backend writes the page. It does so before it sends a reply or a response.
+struct Page {
+  // All times in messages are on this clock, which never goes back.
+  std::atomic<std::int64_t> steady_ns;
+  // The cluster's Unix time returns to the same value at each reset.
+  std::atomic<std::int64_t> unix_ns;
+  // This part of `steady_ns` has passed by following real time, which makes a run inexact.
+  std::atomic<std::int64_t> followed_ns;
+  // This counts the requests and sleeps of programs, so it stands still while a program spins.
+  std::atomic<std::int64_t> waits;
+};
+
+enum class Verb : std::uint8_t {
+  kSleep,     // Time skips to `value` when the whole program is blocked.
+  kDeadline,  // The reply comes at `value`, but time does not skip for the sake of this wait.
+  kRealTime,  // The program really waits, so time follows real time. There is no reply.
+  kCancel,    // This only ends the connection's wait or turn. There is no reply.
+  // Only failsim itself uses the following verbs.
+  kAlarm,  // It is like kDeadline, and the client then has the turn until its next message.
+  kTurn,   // It is like kSleep, and the client then has the turn until its next message.
+  kYield,  // It is like kSleep, and the current turn is suspended meanwhile.
+  kWatch   // The process `value` and its descendants are a program. The reply comes at once.
+};
+
+struct Message {
+  std::int64_t value = 0;
+  Verb verb = Verb::kSleep;
+  std::uint8_t ends_at_change = 0;  // If it is 1, a change of the cluster ends the wait early.
+  std::uint8_t is_from_sweep = 0;
+  // If it is 1, the wait makes time pass only while the client is part of a watched program.
+  std::uint8_t needs_watch = 0;
+  std::int32_t watcher = 0;  // With kWatch, time also waits for this thread.
+};
+
+struct Reply {
+  std::int64_t steady_ns = 0;
+};
+
+}  // namespace failsim::lockstep
