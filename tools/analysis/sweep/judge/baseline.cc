@@ -1,0 +1,191 @@
+#include "tools/analysis/sweep/judge/baseline.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include <boost/describe/class.hpp>
+#include <boost/json/value_from.hpp>
+#include <boost/json/value_to.hpp>
+
+#include "tools/analysis/sweep/judge/disruptions.h"
+#include "tools/analysis/sweep/judge/user_checks.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+
+namespace failsim::cli::sweep {
+
+BOOST_DESCRIBE_STRUCT(Origin, (), (script, line, cmdlet))
+BOOST_DESCRIBE_STRUCT(Problem, (), (check, text, request, title, origin))
+BOOST_DESCRIBE_STRUCT(Role, (), (state, owner))
+BOOST_DESCRIBE_STRUCT(Baseline, (),
+                      (is_monitor, warnings, changes, disruptions, most_nodes_away, milestones,
+                       nodes, roles, placed_roles, evacuated_roles, differences,
+                       unstable_differences, counted_kinds, complaints, output))
+
+namespace checks {
+
+BOOST_DESCRIBE_STRUCT(Topic, (), (operations, object, detail))
+BOOST_DESCRIBE_STRUCT(Intent, (), (name, operation, words))
+BOOST_DESCRIBE_STRUCT(Milestone, (), (check, text, topic, is_before_exit, is_optional))
+BOOST_DESCRIBE_STRUCT(Difference, (),
+                      (kind, name, field, is_of_new_object, before, after, owner, topic,
+                       object_key))
+BOOST_DESCRIBE_STRUCT(OutputPattern, (), (lines, variable_lines))
+
+namespace {
+
+void require_same_changes(const Run& first, const Run& second) {
+  const auto names_in = [](const Run& run) {
+    std::set<std::string> names;
+    for (const Request& change : run.changes) names.insert(change.name);
+    return names;
+  };
+  std::vector<std::string> only_once;
+  std::ranges::set_symmetric_difference(names_in(first), names_in(second),
+                                        std::back_inserter(only_once));
+  if (only_once.empty()) return;
+  fail(Code::kInvalidState,
+       "The command asks for something else each time: only one of two runs without faults sent " +
+           only_once.front() + ".",
+       "Use fixed names and choices, and keep no state between runs.");
+}
+
+void learn_conduct(const RunHistory& history, Baseline& baseline) {
+  const auto warn = [&baseline](const Problem& problem) {
+    if (std::ranges::count(baseline.warnings, problem.text, &Problem::text) == 0)
+      baseline.warnings.push_back(problem);
+  };
+  std::map<std::string, std::size_t> counts;
+  for (const Disruption& one : disruptions_in(history)) {
+    baseline.disruptions[one.key] = std::max(baseline.disruptions[one.key], ++counts[one.key]);
+    if (one.nature != Disruption::Nature::kIntended) warn(one.problem);
+  }
+  const auto is_paused = [](const EndState& state, const std::string& node) {
+    return state.nodes.contains(node) && state.nodes.at(node) == "Paused";
+  };
+  for (const OwnStop& stop : history.stops) {
+    if (!is_paused(*history.run.end, stop.node) || is_paused(history.run.start, stop.node))
+      continue;
+    warn(problem_at(history.last_accepted({"pauseNode", stop.node}), "paused",
+                    stop.node + " is left paused after its restart"));
+  }
+  baseline.most_nodes_away =
+      std::max(baseline.most_nodes_away, largest_overlap(history).nodes.size());
+  for (const std::string& line : complaints_in(history.run.program.output))
+    baseline.complaints.insert(without_times(line));
+}
+
+void learn_milestones(const RunHistory& first, const RunHistory& second, Baseline& baseline) {
+  const Milestones again = milestones_in(second);
+  for (auto [key, one] : milestones_in(first)) {
+    if (!again.contains(key) || one.is_optional || again.at(key).is_optional) continue;
+    one.is_before_exit = one.is_before_exit && again.at(key).is_before_exit;
+    baseline.milestones[key] = one;
+  }
+}
+
+void learn_states(const RunHistory& first, const EndState& again, Baseline& baseline) {
+  const EndState& end = *first.run.end;
+  for (const auto& [node, state] : end.nodes) {
+    if (again.nodes.contains(node))
+      baseline.nodes[node] = again.nodes.at(node) == state ? state : "";
+  }
+  const std::map<std::string, const Sent*> moves = requested_moves(first);
+  for (const auto& [name, role] : end.roles) {
+    if (!again.roles.contains(name)) continue;
+    const Role& other = again.roles.at(name);
+    baseline.roles[name] = {role.state == other.state ? role.state : "",
+                            moves.contains(name) ? role.owner : ""};
+    if (moves.contains(name) && role.owner == other.owner &&
+        moves.at(name)->intent.names(role.owner))
+      baseline.placed_roles.insert(name);
+    if (end.nodes.contains(role.owner) && end.nodes.at(role.owner) != "Paused")
+      baseline.evacuated_roles.insert(name);
+  }
+}
+
+void learn_differences(const Run& first, const Run& second, Baseline& baseline) {
+  baseline.differences = differences_between(first.start, *first.end);
+  const Differences again = differences_between(second.start, *second.end);
+  const auto compare = [&baseline](const Differences& ones, const Differences& others) {
+    for (const auto& [key, one] : ones) {
+      if (others.contains(key) && without_times(others.at(key).after) == without_times(one.after))
+        continue;
+      baseline.unstable_differences.insert(key);
+      if (one.is_creation()) baseline.counted_kinds.insert(one.kind);
+    }
+  };
+  compare(baseline.differences, again);
+  compare(again, baseline.differences);
+}
+
+}  // namespace
+}  // namespace checks
+
+void check_baseline(const Run& run) {
+  const std::string even = "Even without a fault, ";
+  if (run.program.stopped == StopReason::kTimeLimit) {
+    fail(Code::kTimeout, even + "the command " + ending_text(run.program) + ".",
+         "If it needs more time, raise --timeout.");
+  }
+  if (!run.program.exit) {
+    fail(Code::kInvalidState, even + "the command " + ending_text(run.program) + ".",
+         run.program.stopped == StopReason::kPrompt ? "Give the answer with --answer." : "");
+  }
+  if (*run.program.exit != 0) {
+    const std::string last = last_line_of(run.program.output);
+    fail(Code::kInvalidState,
+         even + "the command exits with " + std::to_string(*run.program.exit) +
+             (last.empty() ? "." : ": " + last),
+         "");
+  }
+  if (run.requests == 0) {
+    fail(Code::kInvalidState, "The command never sent a request to the cluster.",
+         "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
+         "--winrm.");
+  }
+  if (run.changes.size() > kMostChanges) {
+    fail(Code::kInvalidState,
+         "The command asks for more than " + std::to_string(kMostChanges) + " changes.",
+         "Sweep it on a smaller cluster.");
+  }
+  if (!run.end || !run.in_progress.empty()) {
+    fail(Code::kInvalidState,
+         even + "the cluster does not become idle after the command: " +
+             (run.end ? run.in_progress : "it has no quorum") + ".",
+         run.end ? "If it needs more time, raise --time-limit." : "");
+  }
+  if (!run.violations.empty())
+    fail(Code::kInvalidState, even + checks::violation_text(run.violations.front()) + ".", "");
+  if (!run.failed_user_checks.empty())
+    fail(Code::kInvalidState, even + run.failed_user_checks.front().text + ".", "");
+}
+
+Baseline baseline_of(const Run& first, const Run& second) {
+  checks::require_same_changes(first, second);
+  const checks::RunHistory one(first);
+  const checks::RunHistory other(second);
+  Baseline baseline;
+  for (const checks::Sent& sent : one.sent) baseline.changes.push_back(sent.intent);
+  baseline.is_monitor = baseline.changes.empty();
+  if (baseline.is_monitor)
+    baseline.output = checks::output_pattern(first.program.output, second.program.output);
+  checks::learn_conduct(one, baseline);
+  checks::learn_conduct(other, baseline);
+  checks::learn_milestones(one, other, baseline);
+  checks::learn_states(one, *second.end, baseline);
+  checks::learn_differences(first, second, baseline);
+  return baseline;
+}
+
+json::object baseline_to_json(const Baseline& baseline) {
+  return json::value_from(baseline).as_object();
+}
+
+Baseline baseline_from_json(const json::value& saved) {
+  const auto baseline = json::try_value_to<Baseline>(saved);
+  if (baseline) return *baseline;
+  fail(Code::kInvalidData, "The saved baseline is damaged, or another release wrote it.",
+       "Leave out --baseline.");
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,381 @@
+#include "tools/analysis/sweep/judge/end_checks.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cluster/base/units.h"
+#include "node/incident/phrases.h"
+
+namespace failsim::cli::sweep::checks {
+namespace {
+
+bool is_serving(const std::string& state) {
+  return state == "Running" || state == "Online";
+}
+
+std::string changed_text(const Difference& one, const std::string& found,
+                         const std::string& wanted) {
+  return one.kind + " " + one.name + " has the " + one.field + " \"" + shortened(found) +
+         "\" instead of \"" + shortened(wanted) + "\"";
+}
+
+class EndCheck {
+ public:
+  EndCheck(const Baseline& baseline, const RunHistory& history, bool is_repeated)
+      : baseline_(baseline),
+        history_(history),
+        run_(history.run),
+        end_(*run_.end),
+        is_repeated_(is_repeated),
+        found_(differences_between(run_.start, end_)),
+        milestones_(milestones_in(history)) {}
+
+  Shortfall run() {
+    for (const auto& [node, state] : baseline_.nodes) check_node(node, state);
+    for (const auto& [node, state] : end_.nodes) {
+      if (!baseline_.nodes.contains(node))
+        undone({"evictNode", node}, "node", node + " was not evicted");
+    }
+    for (const auto& [name, role] : baseline_.roles) {
+      if (end_.roles.contains(name)) check_role(name, role, end_.roles.at(name));
+    }
+    for (const auto& [key, wanted] : baseline_.differences) {
+      if (is_compared(key, wanted)) check_wanted(key, wanted);
+    }
+    for (const auto& [key, one] : found_) {
+      if (is_compared(key, one) && !baseline_.differences.contains(key)) check_unwanted(one);
+      if (one.is_deletion() && one.kind == "checkpoint" && baseline_.differences.contains(key))
+        check_last_checkpoint(one);
+    }
+    for (const std::string& kind : baseline_.counted_kinds) check_count(kind);
+    for (const auto& [key, one] : baseline_.milestones) check_milestone(one);
+    return std::move(result_);
+  }
+
+ private:
+  // The request to blame is one that failed, or else the one that the fault struck.
+  void undone(const Topic& topic, std::string check, std::string text) {
+    const Sent* sent = history_.last_sent(topic);
+    const Request* request = sent == nullptr ? nullptr : sent->request;
+    if (request == nullptr && !run_.faults.empty())
+      request = history_.struck_by(run_.faults.back());
+    result_.undone.push_back(problem_at(request, std::move(check), std::move(text)));
+    reported_.emplace(topic.operations, topic.object, topic.detail);
+  }
+
+  void harm(const Topic& topic, std::string check, std::string text) {
+    result_.harm.push_back(
+        problem_at(history_.last_accepted(topic), std::move(check), std::move(text)));
+  }
+
+  bool is_held_down(const std::string& node) const {
+    return std::ranges::any_of(run_.faults, [&node](const PerformedFault& fault) {
+      return fault.effect == FaultEffect::kKeepsNodeDown &&
+             std::ranges::count(fault.nodes, node) != 0;
+    });
+  }
+
+  bool was_lost_before_start(const std::string& node) const {
+    return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
+      return fault.request.empty() && std::ranges::count(fault.nodes, node) != 0 &&
+             history_.lost_nodes.contains(node);
+    });
+  }
+
+  // The program may skip a node that is lost, but it may not ignore an error.
+  bool may_skip(const Topic& topic) const {
+    if (was_lost_before_start(topic.object)) return true;
+    const Sent* sent = history_.last_sent(topic);
+    if (history_.lost_nodes.contains(topic.object)) return sent == nullptr || !sent->was_refused();
+    return sent == nullptr && history_.struck_roles.contains(topic.object);
+  }
+
+  // Returns true if the baseline does nothing but clean up from the struck request until it
+  // restores this topic. A read belongs to the change that follows it.
+  bool is_in_clean_up(const Request& struck, const Topic& topic) const {
+    const std::vector<Intent>& changes = baseline_.changes;
+    auto next = std::ranges::find(changes, struck.name, &Intent::name);
+    if (next == changes.end()) {
+      const Sent* before = history_.last_sent({}, struck.time_ns);
+      if (before == nullptr) return false;
+      next = std::ranges::find(changes, before->intent.name, &Intent::name);
+      if (next == changes.end()) return true;  // The fault struck the handling of an earlier error.
+      ++next;
+    }
+    for (; next != changes.end(); ++next) {
+      if (next->is_about(topic)) return true;
+      if (!next->may_restore()) return false;
+    }
+    return false;
+  }
+
+  bool has_prevented_clean_up(const PerformedFault& fault, const Topic& topic) const {
+    if (fault.effect == FaultEffect::kInterrupts) return run_.program.exit != 0;
+    if (fault.effect == FaultEffect::kHindersWork) return false;
+    const Request* struck = history_.struck_by(fault);
+    if (struck == nullptr || fault.effect == FaultEffect::kKeepsNodeDown) return false;
+    // The program was told that its change had failed, so it saw nothing to undo.
+    const Sent* change = history_.last_accepted(topic);
+    if (change != nullptr && change == history_.last_sent({}, struck->time_ns) &&
+        (struck == change->request || struck->operation == "getTask" ||
+         is_same_statement(struck->origin, change->request->origin)))
+      return true;
+    return is_in_clean_up(*struck, topic);
+  }
+
+  bool could_not_restore(const Topic& topic) const {
+    if (!run_.program.exit || (run_.other_copy && !run_.other_copy->exit)) return true;
+    if (history_.has_fault_taken_quorum || is_held_down(topic.object) ||
+        history_.lost_nodes.contains(topic.object) || history_.struck_roles.contains(topic.object))
+      return true;
+    const Sent* last = history_.last_sent(topic);
+    // The start of a VM can be accepted, and fail later.
+    if (last != nullptr && (last->was_refused() || last->request->status == 0 ||
+                            (topic.operations == kRolePower && last->intent.may_restore())))
+      return true;
+    return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
+      return has_prevented_clean_up(fault, topic);
+    });
+  }
+
+  void left_changed(const Topic& topic, std::string check, std::string text) {
+    if (could_not_restore(topic)) return undone(topic, std::move(check), std::move(text));
+    harm(topic, std::move(check), std::move(text));
+  }
+
+  std::ptrdiff_t requests_in_baseline(const Topic& topic) const {
+    return std::ranges::count_if(baseline_.changes,
+                                 [&topic](const Intent& one) { return one.is_about(topic); });
+  }
+
+  bool waits_for_return(const std::string& node) const {
+    return std::ranges::any_of(baseline_.milestones, [&node](const auto& entry) {
+      const Milestone& one = entry.second;
+      return one.check == "never back" && one.topic.object == node && one.is_before_exit;
+    });
+  }
+
+  void check_node(const std::string& node, const std::string& wanted) {
+    if (!end_.nodes.contains(node)) {
+      if (run_.start.nodes.contains(node))
+        return harm({"evictNode", node}, "node", node + " is missing");
+      return undone({"addNode"}, "node", node + " is missing");
+    }
+    const std::string& state = end_.nodes.at(node);
+    if (wanted.empty() || wanted == state || was_lost_before_start(node)) return;
+    // Healing a fault restarts its node, unless the cluster has quarantined it.
+    if (history_.lost_nodes.contains(node) && (wanted == "Down" || state == "Down")) return;
+    if (state == "Down" && is_held_down(node) && !waits_for_return(node)) return;
+    if (state == "Paused")
+      return undone({"pauseNode|resumeNode", node}, "paused", node + " is left paused");
+    undone({"", node}, "node", node + " is " + state + " instead of " + wanted);
+  }
+
+  void check_role(const std::string& name, const Role& wanted, const Role& role) {
+    const Topic power{std::string(kRolePower), bare_name(name)};
+    const bool is_struck = history_.struck_roles.contains(power.object) || is_held_down(role.owner);
+    const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
+    if (wanted.state.empty() || role.state == wanted.state) {
+      if (!is_struck) check_owner(name, first.owner, wanted.owner, role.owner);
+      return;
+    }
+    const Sent* last = history_.last_sent(power);
+    const bool has_asked = last != nullptr && !last->was_refused() &&
+                           last->intent.may_restore() == is_serving(wanted.state);
+    if (is_struck && (last == nullptr || has_asked)) return;
+    const std::string text = role_text(name) + " is " + role.state;
+    if (is_serving(first.state) && is_serving(wanted.state) && !could_not_restore(power))
+      return harm(power, "off", text + ", which the fault does not explain");
+    undone(power, "state", text + " instead of " + wanted.state);
+  }
+
+  void check_owner(const std::string& name, const std::string& first, const std::string& wanted,
+                   const std::string& owner) {
+    if (owner == wanted) return;
+    if (baseline_.evacuated_roles.contains(name) && end_.nodes.contains(owner) &&
+        end_.nodes.at(owner) == "Paused" && !was_lost_before_start(owner)) {
+      return undone({"pauseNode", owner}, "undrained",
+                    role_text(name) + " is still on the paused node " + owner);
+    }
+    if (wanted.empty()) return;
+    const Topic move{std::string(kRoleMove), bare_name(name)};
+    const Sent* last = history_.last_sent(move);
+    if (last == nullptr && history_.is_disturbed()) return;
+    // After an error, or in a second run, the program may choose another target or another role.
+    const bool has_chosen = last != nullptr && last->intent.names(owner) &&
+                            (history_.is_disturbed() ||
+                             requests_in_baseline(move) <=
+                                 std::ranges::count_if(history_.sent, [&move](const Sent& one) {
+                                   return one.intent.is_about(move);
+                                 }));
+    const bool is_wrong = owner == first ? !has_done_as_many("never moved")
+                                         : baseline_.placed_roles.contains(name) &&
+                                               !history_.lost_nodes.contains(wanted);
+    if (is_wrong && !has_chosen)
+      undone(move, "owner", role_text(name) + " is on " + owner + " instead of " + wanted);
+  }
+
+  bool is_compared(const std::string& key, const Difference& one) const {
+    if (one.is_of_new_object && baseline_.counted_kinds.contains(one.kind)) return false;
+    // The state of a resource is compared only if that of its group tells nothing new.
+    if (const std::string group = "group/" + one.owner; one.field == "state") {
+      if (history_.struck_roles.contains(one.owner)) return false;
+      if (baseline_.roles.contains(group) && end_.roles.contains(group) &&
+          baseline_.roles.at(group).state != end_.roles.at(group).state)
+        return false;
+    }
+    return !baseline_.unstable_differences.contains(key);
+  }
+
+  void check_wanted(const std::string& key, const Difference& wanted) {
+    const bool has_lost_vm = baseline_.roles.contains("vm/" + wanted.owner) &&
+                             !end_.roles.contains("vm/" + wanted.owner);
+    const std::string object = wanted.kind + " " + wanted.name;
+    if (found_.contains(key)) {
+      const std::string& value = found_.at(key).after;
+      if (without_times(value) != without_times(wanted.after) && !may_choose(wanted.topic))
+        undone(wanted.topic, "changed " + wanted.kind, changed_text(wanted, value, wanted.after));
+    } else if (has_lost_vm || may_skip(wanted.topic) || was_lost_before_start(wanted.owner)) {
+      return;
+    } else if (wanted.is_creation()) {
+      undone(wanted.topic, "missing " + wanted.kind, object + " is missing");
+    } else if (wanted.is_deletion()) {
+      undone(wanted.topic, "extra " + wanted.kind, object + " exists but is not in the baseline");
+    } else if (found_.contains(wanted.object_key) == wanted.is_of_new_object) {
+      undone(wanted.topic, "changed " + wanted.kind,
+             changed_text(wanted, wanted.before, wanted.after));
+    }
+  }
+
+  // A value, such as a list of owners, may depend on which nodes are available.
+  bool may_choose(const Topic& topic) const {
+    return history_.is_disturbed() &&
+           requests_in_baseline(topic) <=
+               std::ranges::count_if(history_.sent, [&topic](const Sent& one) {
+                 return !one.was_refused() && one.intent.is_about(topic);
+               });
+  }
+
+  bool baseline_does_alike(const Difference& one, bool creates) const {
+    return std::ranges::any_of(baseline_.differences, [&](const auto& entry) {
+      const Difference& other = entry.second;
+      return other.kind == one.kind && other.owner == one.owner &&
+             (creates ? other.is_creation() : other.is_deletion());
+    });
+  }
+
+  void check_unwanted(const Difference& one) {
+    const std::string object = one.kind + " " + one.name;
+    const bool is_temporary = requests_in_baseline(one.topic) > 1;
+    if (one.is_deletion()) {
+      // A second run rightly prunes once more, and a storage move takes its disks along.
+      if ((is_repeated_ && baseline_does_alike(one, false)) || is_moved_disk(one)) return;
+      const bool is_data =
+          one.kind == "VM" || one.kind == "checkpoint" || one.kind == "virtual hard disk";
+      if (is_temporary && !is_data)
+        return left_changed(one.topic, "missing " + one.kind, object + " is missing");
+      return harm(one.topic, "missing " + one.kind, object + " is missing");
+    }
+    if (one.is_creation()) {
+      const bool is_duplicate = baseline_does_alike(one, true);
+      const bool is_of_extra_vm =
+          end_.roles.contains("vm/" + one.owner) && !baseline_.roles.contains("vm/" + one.owner);
+      const bool is_dated = one.object_key.find(kAnyTime) != std::string::npos;
+      if (is_of_extra_vm || one.kind == "property" || (is_repeated_ && is_duplicate && is_dated))
+        return;
+      const std::string text = object + " exists but is not in the baseline";
+      if (is_temporary && !is_duplicate) return left_changed(one.topic, "extra " + one.kind, text);
+      return undone(one.topic, "extra " + one.kind, text);
+    }
+    if (baseline_.differences.contains(one.object_key) != one.is_of_new_object) return;
+    if (one.field == "vm_id")
+      return harm({"deleteVm", one.name}, "missing VM", object + " was deleted and created again");
+    const std::string text = changed_text(one, one.after, one.before);
+    if (is_temporary && !one.is_of_new_object)
+      return left_changed(one.topic, "changed " + one.kind, text);
+    undone(one.topic, "changed " + one.kind, text);
+  }
+
+  bool is_moved_disk(const Difference& one) const {
+    return one.kind == "virtual hard disk" &&
+           history_.last_accepted({"deleteDisk|deleteVm"}) == nullptr;
+  }
+
+  void check_last_checkpoint(const Difference& deleted) {
+    const auto hardware = end_.cluster.hardware().find(deleted.owner);
+    const bool has_one =
+        hardware != end_.cluster.hardware().end() && !hardware->second->checkpoints().empty();
+    if (has_one || !baseline_does_alike(deleted, true)) return;
+    harm({"deleteCheckpoint", deleted.owner}, "last checkpoint",
+         "checkpoint " + deleted.name + " was deleted, and no other has replaced it");
+  }
+
+  void check_count(const std::string& kind) {
+    const auto count_in = [&kind](const Differences& all) {
+      return static_cast<std::size_t>(std::ranges::count_if(all, [&kind](const auto& entry) {
+        return entry.second.kind == kind && entry.second.is_creation();
+      }));
+    };
+    const std::size_t wanted = count_in(baseline_.differences);
+    const std::size_t count = count_in(found_);
+    if (count == wanted || (is_repeated_ && count > wanted)) return;
+    undone({}, "number of " + kind,
+           "the cluster has " + incident::counted(count, "new object") + " of the kind " + kind +
+               " instead of " + std::to_string(wanted));
+  }
+
+  bool has_reached(const Milestone& wanted) const {
+    const auto found = milestones_.find(wanted.text);
+    return found != milestones_.end() && (found->second.is_before_exit || !wanted.is_before_exit);
+  }
+
+  // Returns true if the program has done as much of this work, although perhaps on other objects.
+  bool has_done_as_many(const std::string& check) {
+    const auto [balance, is_new] = balances_.emplace(check, 0);
+    if (is_new) {
+      for (const auto& [key, one] : baseline_.milestones) {
+        if (one.check == check && !has_reached(one) && !may_skip(one.topic)) --balance->second;
+      }
+      for (const auto& [key, one] : milestones_) {
+        if (one.check == check && requests_in_baseline(one.topic) == 0) ++balance->second;
+      }
+    }
+    return balance->second >= 0;
+  }
+
+  void check_milestone(const Milestone& wanted) {
+    const Topic& topic = wanted.topic;
+    if (has_reached(wanted) || may_skip(topic)) return;
+    if (wanted.check == "never back") {
+      // A node that was never stopped cannot come back, and one that is still Down is reported.
+      if (milestones_.contains(wanted.text)) undone(topic, wanted.check, wanted.text);
+      return;
+    }
+    const bool is_of_placement = wanted.check == "never moved" || wanted.check == "never stopped";
+    if (is_of_placement && (history_.struck_roles.contains(topic.object) ||
+                            (history_.is_disturbed() && history_.last_sent(topic) == nullptr)))
+      return;
+    const bool is_known = wanted.check != "never drained" &&
+                          reported_.contains({topic.operations, topic.object, topic.detail});
+    if (!is_known && !has_done_as_many(wanted.check)) undone(topic, wanted.check, wanted.text);
+  }
+
+  const Baseline& baseline_;
+  const RunHistory& history_;
+  const Run& run_;
+  const EndState& end_;
+  const bool is_repeated_;
+  const Differences found_;
+  const Milestones milestones_;
+  std::map<std::string, std::ptrdiff_t> balances_;
+  std::set<std::tuple<std::string, std::string, std::string>> reported_;
+  Shortfall result_;
+};
+
+}  // namespace
+
+Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, bool is_repeated) {
+  return EndCheck(baseline, history, is_repeated).run();
+}
+
+}  // namespace failsim::cli::sweep::checks

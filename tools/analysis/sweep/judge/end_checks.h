@@ -1,0 +1,18 @@
+// Compares what a run has left behind, and the work that it has done, with the baseline.
+#pragma once
+
+#include <vector>
+
+#include "tools/analysis/sweep/judge/baseline.h"
+
+namespace failsim::cli::sweep::checks {
+
+struct Shortfall {
+  std::vector<Problem> harm;
+  std::vector<Problem> undone;  // An error exit excuses these.
+};
+
+// The run must have an end state. With `is_repeated`, the program has run twice in it.
+Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, bool is_repeated);
+
+}  // namespace failsim::cli::sweep::checks

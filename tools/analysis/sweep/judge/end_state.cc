@@ -1,0 +1,37 @@
+#include "tools/analysis/sweep/judge/end_state.h"
+
+#include <utility>
+
+#include "tools/analysis/sweep/judge/differences.h"
+#include "tools/analysis/sweep/run.h"
+#include "tools/backend/operations/cluster_evidence.h"
+
+namespace failsim::cli::sweep {
+
+EndState end_state_of(const ClusterState& cluster, ComputerRecords records) {
+  using checks::shown_field;
+  EndState state{cluster, std::move(records)};
+  const model::Snapshot snapshot{cluster};
+  for (const model::Object& node : model::find_class("node")->list(snapshot))
+    state.nodes[shown_field(node, "name")] = shown_field(node, "state");
+  for (const std::string type : {"vm", "group"}) {
+    for (const model::Object& role : model::find_class(type)->list(snapshot)) {
+      if (type == "group" && !cluster.groups_without_vm().contains(role.key)) continue;
+      state.roles[type + "/" + shown_field(role, "name")] = {shown_field(role, "state"),
+                                                             shown_field(role, "owner_node")};
+    }
+  }
+  return state;
+}
+
+EndState read_end_state(const Client& client) {
+  return end_state_of(cluster_evidence(client.directory()).state,
+                      read_computer_records(client.directory()));
+}
+
+void observe_end_state(const Client& client, Run& run) {
+  if (run.evidence->condition == incident::Condition::kRunning)
+    run.end = end_state_of(run.evidence->state, read_computer_records(client.directory()));
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,43 @@
+// Judges runs by their whole history. Everything here is a pure function of what was observed.
+// docs/reference/sweep.md states the checks for users.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "tools/analysis/sweep/judge/baseline.h"
+#include "tools/analysis/sweep/run.h"
+
+namespace failsim::cli::sweep {
+
+enum class Outcome : std::uint8_t { kDone, kGaveUp, kAskedOperator, kFalseSuccess, kHarm, kHang };
+inline constexpr std::array<std::string_view, 6> kOutcomeNames = {
+    "done", "gave-up", "asked-operator", "false-success", "harm", "hang"};
+
+inline std::string_view name_of(Outcome outcome) {
+  return kOutcomeNames.at(static_cast<std::size_t>(outcome));
+}
+
+struct Judgement {
+  Outcome outcome = Outcome::kDone;
+  // It is empty if the run passes. The most serious problem comes first.
+  std::vector<Problem> problems = {};
+  // This is left for the operator to do, and does not count against the program.
+  std::vector<Problem> unfinished = {};
+};
+
+// Returns "pass", "fail" or "inconclusive". A hang fails only under the user's own --timeout.
+const char* verdict_of(Outcome outcome, bool has_own_timeout);
+
+// Judges a run with faults. That includes two copies at once, and the run of a monitor.
+Judgement judge(const Baseline& baseline, const Run& run);
+// Returns true if --rerun has to run the program again after a run that passed.
+bool needs_rerun(const Judgement& judgement);
+// Judges `run` together with the run without faults that followed it, for --rerun and --interrupt.
+Judgement judge(const Baseline& baseline, const Run& run, const Run& again);
+// Judges a run that has no baseline. Every injected fault in its evidence counts as not its own.
+Judgement judge_alone(const Run& run);
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,128 @@
+#include "tools/analysis/sweep/judge/milestones.h"
+
+#include <utility>
+
+#include "tools/analysis/sweep/judge/differences.h"
+
+namespace failsim::cli::sweep::checks {
+namespace {
+
+using incident::field;
+using incident::is;
+
+class MilestoneSearch {
+ public:
+  explicit MilestoneSearch(const RunHistory& history)
+      : history_(history), placement_(history.run.start) {}
+
+  Milestones run() {
+    for (const incident::Record* event : history_.events) {
+      follow_drains(*event);
+      if (history_.time_of(*event) > history_.run.began_ns) follow_requests(*event);
+    }
+    for (const OwnStop& stop : history_.stops) {
+      const bool stays_off = stop.suspect->end == kNever;
+      add({"never restarted",
+           stop.node + " was never restarted",
+           {std::string(kNodeStop), stop.node},
+           true,
+           stays_off},
+          stop.suspect->start);
+      if (stays_off) continue;
+      add({"never back",
+           stop.node + " was not back",
+           {std::string(kNodeStop) + "|startNode", stop.node}},
+          stop.suspect->end);
+    }
+    return std::move(found_);
+  }
+
+ private:
+  void add(Milestone one, std::int64_t time) {
+    one.is_before_exit = time <= history_.run.ended_ns;
+    const auto [known, is_first] = found_.emplace(one.text, one);
+    if (!is_first && one.check == "never back") known->second = one;
+  }
+
+  void follow_drains(const incident::Record& event) {
+    placement_.follow(event);
+    const std::string name = bare_name(event.object());
+    if (is(event, "node-paused")) draining_[name] = placement_.is_empty(name);
+    if (is(event, "node-resumed")) draining_.erase(name);
+    std::erase_if(draining_, [&](const auto& drain) {
+      const std::string& node = drain.first;
+      if (!placement_.is_empty(node)) return false;
+      add({"never drained", node + " was never drained", {"pauseNode", node}, true, drain.second},
+          history_.time_of(event));
+      return true;
+    });
+  }
+
+  void follow_requests(const incident::Record& event) {
+    const std::string& object = event.object();
+    const std::string name = bare_name(object);
+    const std::int64_t time = history_.time_of(event);
+    if (is(event, "property") && event.context().is_requested()) {
+      const std::string property = field(event, "name");
+      const auto first = shown_property(history_.run.start.cluster, object, property);
+      if (!first || *first == field(event, "value")) return;
+      add({"never set",
+           "property " + property + " of " + object + " was never changed",
+           {std::string(kPropertyWrite), object == "cluster" ? "" : name, property}},
+          time);
+    }
+    if (!history_.run.start.roles.contains(object)) return;
+    if (is(event, "hardware") && field(event, "change") == "create-checkpoint") {
+      add({"no checkpoint",
+           role_text(object) + " never got a checkpoint",
+           {"createCheckpoint", name}},
+          time);
+    } else if (is(event, "hardware") && field(event, "change") == "restore-checkpoint") {
+      add({"never restored",
+           role_text(object) + " was never restored",
+           {"restoreCheckpoint", name}},
+          time);
+    } else if ((is(event, "vm-state") && field(event, "from") == "Running") ||
+               (is(event, "guest") && field(event, "does") == "restart")) {
+      const Topic power{std::string(kRolePower), name};
+      const Sent* sent = history_.last_accepted(power, time);
+      if (sent != nullptr && !sent->intent.may_restore())
+        add({"never stopped", role_text(object) + " was never stopped or restarted", power}, time);
+    } else if (is(event, "owner") || is(event, "group-owner")) {
+      const Topic move{std::string(kRoleMove), name};
+      if (history_.last_accepted(move, time) != nullptr)
+        add({"never moved", role_text(object) + " was not moved", move}, time);
+    }
+  }
+
+  const RunHistory& history_;
+  Placement placement_;
+  std::map<std::string, bool> draining_;  // The value is true if the node was empty when paused.
+  Milestones found_;
+};
+
+}  // namespace
+
+Milestones milestones_in(const RunHistory& history) {
+  return MilestoneSearch(history).run();
+}
+
+std::map<std::string, const Sent*> requested_moves(const RunHistory& history) {
+  std::map<std::string, const Sent*> moves;
+  std::map<std::string, std::int64_t> automatic_at;
+  for (const incident::Record* event : history.events) {
+    const std::string& role = event->object();
+    const std::int64_t time = history.time_of(*event);
+    if ((is(*event, "vm-moves") || is(*event, "group-moves")) && !event->context().is_requested())
+      automatic_at[role] = time;
+    if (!is(*event, "owner") && !is(*event, "group-owner")) continue;
+    moves.erase(role);
+    const Sent* sent = history.last_accepted({std::string(kRoleMove), bare_name(role)}, time);
+    if (sent != nullptr && sent->request->time_ns > automatic_at[role] &&
+        !is_failover(field(*event, "reason")))
+      moves[role] = sent;
+  }
+  return moves;
+}
+
+}  // namespace failsim::cli::sweep::checks

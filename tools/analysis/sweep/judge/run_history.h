@@ -1,0 +1,105 @@
+// An index of one run, which tells the program's own actions from the effects of the faults.
+//
+// The causes of outages come from node/incident/. All times here are plain Unix times.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "node/incident/blame.h"
+#include "tools/analysis/sweep/judge/topic.h"
+#include "tools/analysis/sweep/run.h"
+
+namespace failsim::cli::sweep::checks {
+
+using FaultEffect = PerformedFault::Effect;
+
+// A change or a power action of the program.
+struct Sent {
+  const Request* request;
+  Intent intent;
+
+  bool was_refused() const { return request->status >= 400; }
+};
+
+// The program stopped, killed or restarted a node, or its Cluster service.
+struct OwnStop {
+  std::string node;
+  const incident::Suspect* suspect;
+  const Sent* sent;  // It is null if no request is known.
+};
+
+// Follows the owners and states of the roles from event to event.
+class Placement {
+ public:
+  explicit Placement(const EndState& start);
+
+  void follow(const incident::Record& event);
+  // Returns the clustered VMs that run on the node.
+  std::vector<std::string> vms_on(const std::string& node) const;
+  bool is_empty(const std::string& node) const { return !running_.contains(node); }
+
+ private:
+  void set(const std::string& name, const Role& role);
+
+  std::map<std::string, Role> roles_;
+  std::set<std::string> unclustered_;
+  std::map<std::string, std::set<std::string>> running_;
+};
+
+class RunHistory {
+ public:
+  // The run must have evidence, and must outlive this object.
+  explicit RunHistory(const Run& observed);
+  RunHistory(const RunHistory&) = delete;
+  RunHistory& operator=(const RunHistory&) = delete;
+
+  std::int64_t time_of(const incident::Record& event) const;
+  // These return null if there is no such request.
+  const Sent* last_sent(const Topic& topic, std::int64_t until = kNever) const;
+  const Sent* last_accepted(const Topic& topic, std::int64_t until = kNever) const;
+  const Request* struck_by(const PerformedFault& fault) const;
+  // Returns the program's stop because of which the node was away at this time, or null.
+  const OwnStop* stop_of(const std::string& node, std::int64_t time) const;
+
+  bool has_fault(FaultEffect effect) const;
+  // Returns true if a fault has changed the cluster, so that the program may rightly choose other
+  // nodes and roles than in the baseline.
+  bool is_disturbed() const;
+  // Returns true if a node had died by `time`, and the program could not have seen that before it
+  // sent the request.
+  bool was_surprised(const Sent* request, std::int64_t time) const;
+
+  const Run& run;
+  const incident::History cluster;
+  const incident::Blame blame;
+  const incident::Account account;
+  incident::Records events;  // They follow the state at the start.
+  std::vector<Sent> sent;    // The earliest comes first.
+  std::vector<OwnStop> stops;
+  std::set<std::string> lost_nodes;    // A fault has killed or paused them.
+  std::set<std::string> struck_roles;  // A fault has interrupted them, or has killed their node.
+  bool has_fault_taken_quorum = false;
+
+ private:
+  // In this interval, a node was dead and the cluster did not show it.
+  struct BlindSpot {
+    std::int64_t from;
+    std::int64_t to;
+  };
+
+  void index_requests();
+  void add_death(const incident::Suspect& suspect, NodeId node);
+  void find_struck_roles();
+  std::int64_t start_of_statement(const Sent& last) const;
+
+  std::vector<BlindSpot> blind_spots_;
+};
+
+bool is_same_statement(const Origin& one, const Origin& other);
+Problem problem_at(const Request* request, std::string check, std::string text);
+Problem problem_at(const Sent* sent, std::string check, std::string text);
+
+}  // namespace failsim::cli::sweep::checks
