@@ -60,7 +60,7 @@ add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   writes.cc)
 target_link_libraries(benchmarks PUBLIC bench_lib bench_figures leftovers matrix whatif_trial sim node_lib
   RocksDB::rocksdb-shared)
-set_property(SOURCE scripted.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+set_property(SOURCE scripted.cc sweep.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")
 set_property(SOURCE search.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 # Each bench has a limit, a case and a number of runs of its own.

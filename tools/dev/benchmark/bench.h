@@ -54,6 +54,7 @@ void bench_dashboard(const Options& options, Report& report);
 void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);
+void bench_script_sweep(const Options& options, Report& report);
 void bench_search(const Options& options, Report& report);
 void bench_soak(const Options& options, Report& report);
 
@@ -109,6 +110,8 @@ inline std::vector<Bench> all_benches() {
        Chosen::kByName, bench_foretold},
       {"sweep", "a reset to a snapshot, and the cost of a fault sweep for each run",
        Chosen::kByName, bench_sweep},
+      {"script-sweep", "simulated over real time of the sweep of a rolling reboot, on one core",
+       Chosen::kByName, bench_script_sweep},
       {"search", "the processor time of scenarios and seeds, beside the release 990375aa",
        Chosen::kByName, bench_search},
       {"soak", "migrations disturbed at random for --count minutes, each judged", Chosen::kByName,
