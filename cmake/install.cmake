@@ -3,7 +3,7 @@ include(GNUInstallDirs)
 
 install(TARGETS failsim)
 # Started by failsim, not by people: tools/backend/birth.cc looks for it here.
-install(TARGETS failsim-node failsim-remote failsim-paths DESTINATION libexec/failsim)
+install(TARGETS failsim-node failsim-remote failsim-paths failsim-clock DESTINATION libexec/failsim)
 
 # The manual page is what the program says of itself.
 set(made ${PROJECT_BINARY_DIR}/installed)

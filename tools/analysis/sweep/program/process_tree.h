@@ -8,39 +8,56 @@
 #include <chrono>
 #include <filesystem>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-namespace failsim::cli::sweep {
+#include <sys/types.h>
 
-// Changes to the environment of this process. An empty value removes the variable.
-using Environment = std::map<std::string, std::string>;
+#include "storage/posix_file.h"
+#include "tools/analysis/sweep/program/program.h"
+
+namespace failsim::cli::sweep {
 
 // Returns the list in this environment variable, with `value` as its first item.
 std::string in_front_of(const char* variable, const std::string& value, char separator);
-
-struct ProgramEnd {
-  std::optional<int> exit;  // 128 plus the number of a signal; nothing if the time limit expired
-  std::chrono::milliseconds limit{0};
-  std::chrono::milliseconds duration{0};
-  std::string output;  // the end of standard output and standard error
-};
 
 // Returns the executable file of the program. A name without a slash is sought in PATH.
 std::optional<std::filesystem::path> find_program(const std::string& program);
 // Throws a usage error unless there is such a file.
 void check_program(const std::string& program);
 
-// Runs the program without standard input. `meanwhile` is called every few milliseconds. Any thread
-// may call this.
+// Runs a program, and kills it when the object is destroyed or the creating thread ends.
+class GuardedProgram {
+ public:
+  // Without the descriptor `input`, the standard input is empty.
+  GuardedProgram(std::vector<std::string> words, const Environment& changes, int input = -1);
+  ~GuardedProgram() { kill(); }
+  GuardedProgram(const GuardedProgram&) = delete;
+  GuardedProgram& operator=(const GuardedProgram&) = delete;
+
+  pid_t guard() const { return guard_; }
+  // This descriptor is readable when read() has something to do.
+  int output() const { return output_.get(); }
+  // Appends the available output, and returns the exit code once the program has ended.
+  std::optional<int> read(std::string& text);
+  // Returns when all processes of the program have ended.
+  void kill();
+
+ private:
+  int wait();
+
+  FileDescriptor output_;
+  pid_t guard_ = 0;
+};
+
+// Runs one of the sweep's own programs in real time, without input. Any thread may call this.
 ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit,
-                       const std::function<void()>& meanwhile = nullptr);
+                       std::chrono::milliseconds limit);
 
 // Returns only in a new process that has a guard. After the last process has ended, also after
 // Control-C, the guard calls `clean_up`, and the calling process exits with the new one's status.
+// A signal is passed on to the new process, which has a minute to exit.
 // There must be no other thread yet.
 void continue_under_guard(const std::function<void()>& clean_up);
 

@@ -1,4 +1,4 @@
-#include "tools/analysis/sweep/host_protection.h"
+#include "tools/analysis/sweep/program/host_protection.h"
 
 #include <cstdlib>
 #include <fstream>
@@ -11,7 +11,7 @@
 #include <regex.h>
 
 #include "cluster/base/units.h"
-#include "tools/analysis/sweep/process_tree.h"
+#include "tools/analysis/sweep/program/process_tree.h"
 #include "tools/backend/birth.h"
 #include "tools/base/errors.h"
 

@@ -1,4 +1,4 @@
-#include "tools/analysis/sweep/process_tree.h"
+#include "tools/analysis/sweep/program/process_tree.h"
 
 #include <algorithm>
 #include <array>
@@ -25,8 +25,6 @@
 namespace failsim::cli::sweep {
 namespace {
 
-constexpr std::size_t kOutputKept = std::size_t{256} << 10;
-constexpr int kMeanwhileMs = 20;
 constexpr int kExitCannotRun = 126;
 constexpr int kExitBySignal = 128;
 
@@ -64,14 +62,32 @@ bool kill_children() {
   return got >= 0;
 }
 
+// Passes the signal on, and gives the child a minute to exit. A later signal ends the wait.
+void let_child_finish(pid_t child, int signal) {
+  using namespace std::chrono_literals;
+  const auto began = std::chrono::steady_clock::now();
+  const sigset_t signals = guard_signals();
+  const timespec pause{1, 0};
+  ::kill(child, signal);
+  siginfo_t ended = {};
+  while (::waitid(P_PID, static_cast<id_t>(child), &ended, WEXITED | WNOHANG | WNOWAIT) == 0 &&
+         ended.si_pid == 0) {
+    const int next = ::sigtimedwait(&signals, nullptr, &pause);
+    // One Control-C arrives twice: from the terminal, and from the parent.
+    const bool is_repeated = next > 0 && next != SIGCHLD;
+    if (std::chrono::steady_clock::now() - began > (is_repeated ? 1s : 60s)) return;
+  }
+}
+
 // Returns the exit status of the child, or that of the signal which interrupted the wait.
-int guard(pid_t child) {
+int guard(pid_t child, bool lets_finish = false) {
   const sigset_t signals = guard_signals();
   std::optional<int> result;
   while (!result) {
     const int signal = ::sigwaitinfo(&signals, nullptr);
     if (signal > 0 && signal != SIGCHLD) {
       result = kExitBySignal + signal;
+      if (lets_finish) let_child_finish(child, signal);
       ::kill(child, SIGKILL);
     }
     int status = 0;
@@ -101,16 +117,15 @@ pid_t fork_with_death_signal(int signal) {
   return child;
 }
 
-[[noreturn]] void guard_program(char* const* words, char* const* environment, int output,
+[[noreturn]] void guard_program(char* const* words, char* const* environment, int input, int output,
                                 pid_t parent) {
-  set_signal_mask(guard_signals());
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::_exit(kExitCannotRun);
   ::setsid();
   ::dup2(output, STDOUT_FILENO);
   ::dup2(output, STDERR_FILENO);
-  ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
+  ::dup2(input < 0 ? ::open("/dev/null", O_RDONLY) : input, STDIN_FILENO);
   ::closefrom(STDERR_FILENO + 1);
   const pid_t child = ::fork();
   if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child));
@@ -141,51 +156,6 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
   return pointers;
 }
-
-// Ends the guard, and so the program, if it is still running when the object is destroyed.
-class GuardedProgram {
- public:
-  GuardedProgram(std::vector<std::string> words, std::vector<std::string> variables) {
-    const std::vector<char*> arguments = pointers_to(words);
-    const std::vector<char*> environment = pointers_to(variables);
-    int ends[2];
-    if (::pipe2(ends, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
-    output_ = FileDescriptor(ends[0]);
-    const FileDescriptor written(ends[1]);
-    const pid_t parent = ::getpid();
-    guard_ = ::fork();
-    if (guard_ == 0) guard_program(arguments.data(), environment.data(), written.get(), parent);
-    if (guard_ < 0) fail_errno("Starting " + words.front() + " failed", "Check the process limit.");
-  }
-  ~GuardedProgram() {
-    if (guard_ > 0 && ::kill(guard_, SIGTERM) == 0) wait();
-  }
-  GuardedProgram(const GuardedProgram&) = delete;
-  GuardedProgram& operator=(const GuardedProgram&) = delete;
-
-  // Waits briefly for output. Returns false when the guard has exited.
-  bool read(std::string& text) const {
-    pollfd readable{output_.get(), POLLIN, 0};
-    if (::poll(&readable, 1, kMeanwhileMs) <= 0) return true;
-    std::array<char, 65536> buffer;
-    const ssize_t got = ::read(output_.get(), buffer.data(), buffer.size());
-    if (got > 0) text.append(buffer.data(), static_cast<std::size_t>(got));
-    if (text.size() > 2 * kOutputKept) text.erase(0, text.size() - kOutputKept);
-    return got > 0 || (got < 0 && errno == EINTR);
-  }
-
-  int wait() {
-    int status = 0;
-    while (::waitpid(guard_, &status, 0) < 0 && errno == EINTR) {
-    }
-    guard_ = 0;
-    return exit_code_in(status);
-  }
-
- private:
-  FileDescriptor output_;
-  pid_t guard_ = 0;
-};
 
 bool is_executable(const fs::path& file) {
   std::error_code absent;
@@ -226,20 +196,61 @@ void check_program(const std::string& program) {
                  : "");
 }
 
+GuardedProgram::GuardedProgram(std::vector<std::string> words, const Environment& changes,
+                               int input) {
+  std::vector<std::string> variables = variables_with(changes);
+  const std::vector<char*> arguments = pointers_to(words);
+  const std::vector<char*> environment = pointers_to(variables);
+  int ends[2];
+  if (::pipe2(ends, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
+  output_ = FileDescriptor(ends[0]);
+  const FileDescriptor written(ends[1]);
+  ::fcntl(output_.get(), F_SETFL, O_NONBLOCK);
+  const pid_t parent = ::getpid();
+  // The guard starts with its signals blocked, so that it cannot miss an early kill().
+  const sigset_t signals = guard_signals();
+  sigset_t before;
+  ::pthread_sigmask(SIG_BLOCK, &signals, &before);
+  guard_ = ::fork();
+  if (guard_ == 0)
+    guard_program(arguments.data(), environment.data(), input, written.get(), parent);
+  set_signal_mask(before);
+  if (guard_ < 0) fail_errno("Starting " + words.front() + " failed", "Check the process limit.");
+}
+
+std::optional<int> GuardedProgram::read(std::string& text) {
+  std::array<char, 65536> buffer;
+  const ssize_t got = ::read(output_.get(), buffer.data(), buffer.size());
+  if (got > 0) text.append(buffer.data(), static_cast<std::size_t>(got));
+  return got == 0 ? std::optional(wait()) : std::nullopt;
+}
+
+void GuardedProgram::kill() {
+  if (guard_ > 0 && ::kill(guard_, SIGTERM) == 0) wait();
+}
+
+int GuardedProgram::wait() {
+  int status = 0;
+  while (::waitpid(guard_, &status, 0) < 0 && errno == EINTR) {
+  }
+  guard_ = 0;
+  return exit_code_in(status);
+}
+
 ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit, const std::function<void()>& meanwhile) {
+                       std::chrono::milliseconds limit) {
   using Clock = std::chrono::steady_clock;
   const Clock::time_point began = Clock::now();
   ProgramEnd end;
   end.limit = limit;
-  GuardedProgram program(words, variables_with(environment));
-  for (Clock::time_point due = began; !end.exit && Clock::now() - began < limit;) {
-    if (!program.read(end.output)) end.exit = program.wait();
-    if (!meanwhile || end.exit || Clock::now() < due) continue;
-    meanwhile();
-    due = Clock::now() + std::chrono::milliseconds(kMeanwhileMs);
+  GuardedProgram program(words, environment);
+  while (!end.exit && end.duration < limit && end.output.size() <= kMostOutputBytes) {
+    pollfd readable{program.output(), POLLIN, 0};
+    ::poll(&readable, 1, static_cast<int>((limit - end.duration).count()));
+    end.exit = program.read(end.output);
+    end.duration = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
   }
-  end.duration = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
+  if (!end.exit) end.stopped = end.duration < limit ? StopReason::kFlood : StopReason::kTimeLimit;
   return end;
 }
 
@@ -254,7 +265,7 @@ void continue_under_guard(const std::function<void()>& clean_up) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t child = fork_with_death_signal(SIGKILL);
   if (child == 0) return set_signal_mask(before);
-  const int status = guard(child);
+  const int status = guard(child, true);
   clean_up();
   ::_exit(status);
 }

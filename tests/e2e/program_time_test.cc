@@ -1,0 +1,95 @@
+// The clocks, prompts and limits of a command that `failsim run` or a sweep runs.
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/json/parse.hpp>
+
+#include "tests/e2e/running_cluster.h"
+
+namespace failsim::test {
+namespace {
+
+class CommandRun : public ClusterTest {
+ protected:
+  // Returns the outcome. The shell script runs in the test's folder.
+  std::string run_script(const std::string& script, const std::string& options = "--on virtual") {
+    std::vector<std::string> words = split("/usr/bin/env -C " + base_.string() +
+                                           " " FAILSIM_PROGRAM " run -n 1 -o json " + options);
+    words.insert(words.end(), {"--", "bash", "-c", script});
+    const Outcome outcome = run_program(words);
+    shown_ = outcome.out + outcome.err;
+    result_ = json::parse(outcome.out).as_object();
+    return cli::plain_in(result_, "outcome");
+  }
+
+  json::object result_;
+  std::string shown_;
+};
+
+TEST_F(CommandRun, TheWaitsOfTheShellTakeExactlyTheirVirtualTime) {
+  EXPECT_EQ(run_script("bash '" FAILSIM_SOURCE_DIR "/tests/e2e/clocks/waits.sh'"), "done")
+      << shown_;
+  EXPECT_EQ(result_.at("exact_time"), true);
+}
+
+TEST_F(CommandRun, TheWaitsOfPythonTakeExactlyTheirVirtualTime) {
+  EXPECT_EQ(run_script("python3 '" FAILSIM_SOURCE_DIR "/tests/e2e/clocks/waits.py'"), "done")
+      << shown_;
+  EXPECT_EQ(result_.at("exact_time"), true);
+}
+
+TEST_F(CommandRun, TimeDoesNotSkipPastAWaitThatItCannotSee) {
+  EXPECT_EQ(run_script("timeout 20 env -u LD_PRELOAD sleep 0.5"), "done") << shown_;
+  EXPECT_EQ(result_.at("exact_time"), false);
+}
+
+TEST_F(CommandRun, TimeFollowsRealTimeDuringAConnectionToAnotherServer) {
+  boost::asio::io_context io;
+  const boost::asio::ip::tcp::acceptor server(io, {boost::asio::ip::address_v4::loopback(), 0});
+  run_script(
+      "python3 -c 'import select, socket, time; s = socket.create_connection((\"127.0.0.1\", " +
+      std::to_string(server.local_endpoint().port()) +
+      ")); select.select([s], [], [], 0.2); s.close(); time.sleep(250)'");
+  EXPECT_EQ(result_.at("exact_time"), false);
+  EXPECT_GE(result_.at("duration_ms").as_int64(), 250200);
+}
+
+TEST_F(CommandRun, TheTimeLimitCountsVirtualTime) {
+  EXPECT_EQ(run_script("sleep infinity", "--on virtual --timeout 10m"), "hang") << shown_;
+  EXPECT_EQ(result_.at("duration_ms"), 600000);
+}
+
+TEST_F(CommandRun, APromptWithoutAnAnswerEndsTheRun) {
+  for (const char* backend : {"--on processes", "--on virtual"}) {
+    EXPECT_EQ(run_script("timeout 60 sh -c 'until read x; do :; done'", backend), "asked-operator")
+        << shown_;
+  }
+  EXPECT_EQ(result_.at("duration_ms"), 0);
+  EXPECT_EQ(run_script("python3 -c 'input(\"Drain it by hand: \")'"), "asked-operator");
+  EXPECT_EQ(result_.at("prompt"), "Drain it by hand");
+}
+
+TEST_F(CommandRun, PromptsTakeTheirAnswersAndOtherReadersFindNoInput) {
+  EXPECT_EQ(
+      run_script("read a; echo 'Which NODE?'; read b; read c; read d; echo $a $b $c $d $(cat) >got",
+                 "--on virtual --answer 1 --answer node=HV01 --answer 2"),
+      "done")
+      << shown_;
+  EXPECT_EQ(cli::read_file(base_ / "got"), "1 HV01 2 2\n");
+}
+
+TEST_F(CommandRun, AFloodOfOutputIsStopped) {
+  EXPECT_EQ(run_script("yes $(seq 1000)"), "hang");
+  EXPECT_NE(shown_.find("wrote more than 16 MiB of output"), std::string::npos);
+}
+
+class SpinningCommand : public CommandRun, public testing::WithParamInterface<const char*> {};
+
+TEST_P(SpinningCommand, IsStopped) {
+  EXPECT_EQ(run_script(GetParam()), "hang");
+  EXPECT_NE(shown_.find("without a request or a sleep"), std::string::npos) << shown_;
+}
+
+INSTANTIATE_TEST_SUITE_P(Deep, SpinningCommand, testing::Values("while :; do /bin/true; done"));
+
+}  // namespace
+}  // namespace failsim::test

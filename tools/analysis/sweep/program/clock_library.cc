@@ -1,0 +1,26 @@
+#include "tools/analysis/sweep/program/clock_library.h"
+
+#include "tools/analysis/sweep/program/preload/variables.h"
+#include "tools/backend/birth.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli::sweep {
+
+fs::path clock_library() {
+  fs::path library = node_executable().replace_filename("failsim-clock.so");
+  if (!fs::exists(library)) {
+    fail(Code::kNotFound, "The library " + library.string() + " is missing.",
+         "Build or install all of failsim.");
+  }
+  return library;
+}
+
+Environment clock_variables(const fs::path& folder) {
+  // The thread pool of .NET would otherwise wait in real time before it adds a thread, and would
+  // spin before it blocks.
+  return {{preload::kClockVariable, folder.string()},
+          {"DOTNET_ThreadPool_ForceMinWorkerThreads", "64"},
+          {"DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"}};
+}
+
+}  // namespace failsim::cli::sweep

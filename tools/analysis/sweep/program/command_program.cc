@@ -1,0 +1,103 @@
+#include "tools/analysis/sweep/program/command_program.h"
+
+#include <utility>
+
+#include <fcntl.h>
+
+#include "tools/analysis/sweep/program/clock_library.h"
+#include "tools/analysis/sweep/program/preload/variables.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/prompt_pipe.h"
+#include "tools/analysis/sweep/program/supervision.h"
+#include "tools/analysis/sweep/run_clock.h"
+#include "tools/backend/client/lockstep_client.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+// LD_PRELOAD cannot quote a space or a colon, so such a path is replaced by that of a descriptor.
+std::string preloadable_clock_library() {
+  std::string library = clock_library();
+  if (library.find_first_of(" :") == std::string::npos) return library;
+  static const FileDescriptor file(::open(library.c_str(), O_RDONLY | O_CLOEXEC));
+  if (file.get() < 0) fail_errno("Opening " + library + " failed", "");
+  return "/proc" / fs::read_symlink("/proc/self") / "fd" / std::to_string(file.get());
+}
+
+Environment with_clock(Environment environment, const RunClock& clock, const fs::path& folder) {
+  if (!clock.is_virtual()) return environment;
+  environment.merge(clock_variables(fs::absolute(lockstep_folder(clock.directory()))));
+  environment[preload::kReadingsVariable] = fs::absolute(folder / "clock-readings");
+  environment["LD_PRELOAD"] = in_front_of("LD_PRELOAD", preloadable_clock_library(), ':');
+  // A sanitized program would refuse to start behind a preloaded library.
+  environment["ASAN_OPTIONS"] = in_front_of("ASAN_OPTIONS", "verify_asan_link_order=0", ':');
+  return environment;
+}
+
+class RunningCommand : public RunningCopy {
+ public:
+  // Without `prompts`, the command has no standard input.
+  RunningCommand(const std::vector<std::string>& words, const Environment& environment,
+                 std::optional<PromptPipe> prompts)
+      : prompts_(std::move(prompts)),
+        program_(words, environment, prompts_ ? prompts_->input() : -1) {}
+
+  pid_t root() const override { return program_.guard(); }
+  std::vector<int> descriptors() const override { return {program_.output()}; }
+  void kill() override { program_.kill(); }
+
+  void read(ProgramEnd& end) override {
+    end.exit = program_.read(end.output);
+    const auto now = std::chrono::steady_clock::now();
+    if (end.exit || !prompts_ || now - looked_at_ < kLookForPromptsEvery) return;
+    looked_at_ = now;
+    prompts_->serve(root(), end, [&] { end.exit = program_.read(end.output); });
+  }
+
+ private:
+  static constexpr std::chrono::milliseconds kLookForPromptsEvery{50};
+
+  std::optional<PromptPipe> prompts_;
+  GuardedProgram program_;
+  std::chrono::steady_clock::time_point looked_at_ = std::chrono::steady_clock::now();
+};
+
+class CommandProgram : public Program {
+ public:
+  CommandProgram(const Options& options, fs::path folder)
+      : options_(options), folder_(std::move(folder)) {}
+
+  std::vector<ProgramEnd> run(RunClock& clock, const ProgramStart& start) override {
+    const auto launch = [&](std::size_t /*index*/) {
+      PromptPipe prompts(options_.answers);
+      Environment environment = with_clock(start.environment, clock, folder_);
+      environment[preload::kPromptPipeVariable] = std::to_string(prompts.inode());
+      return std::make_unique<RunningCommand>(options_.command, environment, std::move(prompts));
+    };
+    return supervise(launch, clock, start);
+  }
+
+ private:
+  const Options& options_;
+  const fs::path folder_;
+};
+
+}  // namespace
+
+std::unique_ptr<Program> command_program(const Options& options, const fs::path& folder) {
+  return std::make_unique<CommandProgram>(options, folder);
+}
+
+ProgramEnd run_command(const std::vector<std::string>& words, const Environment& environment,
+                       std::chrono::milliseconds limit, RunClock& clock, const fs::path& folder) {
+  ProgramStart start;
+  start.limit = limit;
+  const auto launch = [&](std::size_t /*index*/) {
+    return std::make_unique<RunningCommand>(words, with_clock(environment, clock, folder),
+                                            std::nullopt);
+  };
+  return supervise(launch, clock, start).front();
+}
+
+}  // namespace failsim::cli::sweep

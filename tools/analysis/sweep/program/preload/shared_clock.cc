@@ -1,0 +1,153 @@
+#include "tools/analysis/sweep/program/preload/shared_clock.h"
+
+#include <algorithm>
+#include <climits>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+
+#include <link.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "tools/analysis/sweep/program/preload/variables.h"
+
+namespace failsim::preload {
+namespace {
+
+// Programs take a monotonic time of 0 for the distant past.
+constexpr Nanoseconds kUptimeAtStart = 86400 * kSecond;
+
+const lockstep::Page* page = nullptr;
+char clock_folder[PATH_MAX];
+
+// Go makes its system calls itself, so its C code must keep the same clocks.
+bool is_go_program() {
+  const auto find_note = [](dl_phdr_info* program, std::size_t, void*) {
+    constexpr char kTypeAndName[] = "\4\0\0\0Go\0";
+    for (int i = 0; i < program->dlpi_phnum; ++i) {
+      const auto& segment = program->dlpi_phdr[i];
+      // NOLINTNEXTLINE(performance-no-int-to-ptr): The loader gives addresses as numbers.
+      const auto* notes = reinterpret_cast<const void*>(program->dlpi_addr + segment.p_vaddr);
+      if (segment.p_type == PT_NOTE &&
+          ::memmem(notes, segment.p_memsz, kTypeAndName, sizeof kTypeAndName) != nullptr) {
+        return 1;
+      }
+    }
+    return -1;  // The program comes first, and the libraries do not matter.
+  };
+  return ::dl_iterate_phdr(find_note, nullptr) == 1;
+}
+
+// The path of the socket may be too long for an address, so it is reached through its folder.
+bool connect_to_backend(int connection) {
+  const int folder = ::open(clock_folder, O_PATH | O_CLOEXEC);
+  if (folder < 0) return false;
+  sockaddr_un address = {AF_UNIX, {}};
+  std::snprintf(address.sun_path, sizeof address.sun_path, "/proc/thread-self/fd/%d/%s", folder,
+                lockstep::kSocketFile);
+  const int result = ::connect(connection, reinterpret_cast<sockaddr*>(&address), sizeof address);
+  ::close(folder);
+  return result == 0;
+}
+
+// If this fails, the process keeps real time, and the backend marks the run as not exact.
+__attribute__((constructor)) void attach() {
+  const char* const path = std::getenv(kClockVariable);
+  if (path == nullptr || is_go_program()) return;
+  std::snprintf(clock_folder, sizeof clock_folder, "%s", path);
+  const int folder = ::open(clock_folder, O_PATH | O_CLOEXEC);
+  if (folder < 0) return;
+  const int file = ::openat(folder, lockstep::kPageFile, O_RDONLY | O_CLOEXEC);
+  ::close(folder);
+  if (file < 0) return;
+  void* const memory = ::mmap(nullptr, sizeof *page, PROT_READ, MAP_SHARED, file, 0);
+  ::close(file);
+  if (memory != MAP_FAILED) page = static_cast<const lockstep::Page*>(memory);
+}
+
+bool is_wall_clock(clockid_t clock) {
+  return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+}
+
+}  // namespace
+
+Nanoseconds nanoseconds_in(const timespec& time) {
+  return time.tv_sec >= kLongest / kSecond ? kLongest : time.tv_sec * kSecond + time.tv_nsec;
+}
+
+Nanoseconds nanoseconds_in(const timeval& time) {
+  return nanoseconds_in(timespec{time.tv_sec, time.tv_usec * kMicrosecond});
+}
+
+timespec as_timespec(Nanoseconds time) {
+  return time < 0 ? timespec{} : timespec{time / kSecond, time % kSecond};
+}
+
+timeval as_timeval(Nanoseconds time) {
+  const timespec exact = as_timespec(time);
+  return {exact.tv_sec, exact.tv_nsec / kMicrosecond};
+}
+
+bool is_valid(const timespec* time) {
+  return time != nullptr && time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < kSecond;
+}
+
+bool is_attached() {
+  return page != nullptr;
+}
+
+bool is_virtual(clockid_t clock) {
+  return is_attached() &&
+         (is_wall_clock(clock) || clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_COARSE ||
+          clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_BOOTTIME);
+}
+
+Nanoseconds now() {
+  return kUptimeAtStart + page->steady_ns;
+}
+
+Nanoseconds time_on(clockid_t clock) {
+  return is_wall_clock(clock) ? page->unix_ns.load() : now();
+}
+
+Nanoseconds deadline_at(const timespec& time) {
+  const Nanoseconds value = nanoseconds_in(time);
+  const Nanoseconds wall = page->unix_ns;
+  return value < (wall + now()) / 2 ? value : value - wall + now();
+}
+
+Nanoseconds real_now() {
+  timespec time = {};
+  FAILSIM_ORIGINAL(clock_gettime)(CLOCK_MONOTONIC, &time);
+  return nanoseconds_in(time);
+}
+
+int begin_wait(lockstep::Verb verb, Nanoseconds deadline, int signal, f_owner_ex owner) {
+  const int connection = ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
+  if (connection < 0) return -1;
+  lockstep::Message message;
+  message.value = deadline - kUptimeAtStart;
+  message.verb = verb;
+  message.needs_watch = 1;
+  const bool is_sent = connect_to_backend(connection) &&
+                       (signal == 0 || (::fcntl(connection, F_SETSIG, signal) == 0 &&
+                                        ::fcntl(connection, F_SETOWN_EX, &owner) == 0 &&
+                                        ::fcntl(connection, F_SETFL, O_ASYNC) == 0)) &&
+                       ::send(connection, &message, sizeof message, MSG_NOSIGNAL) > 0;
+  if (!is_sent) end_wait(connection);
+  return is_sent ? connection : -1;
+}
+
+void end_wait(int connection) {
+  if (connection < 0) return;
+  const int error = errno;
+  ::fcntl(connection, F_SETFL, 0);
+  ::shutdown(connection, SHUT_RDWR);
+  ::close(connection);
+  errno = error;
+}
+
+}  // namespace failsim::preload

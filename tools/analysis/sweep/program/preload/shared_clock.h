@@ -1,0 +1,61 @@
+// The cluster's clock, as the preloaded library sees it.
+//
+// The library replaces the clocks, timed waits and timers of the C library in the user's program.
+// Its code may run in signal handlers and in allocators, so it never allocates memory. Without the
+// variable kClockVariable, every function only calls the one that it replaces.
+#pragma once
+
+#include <atomic>
+#include <cerrno>
+#include <cstdint>
+#include <ctime>
+
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <sys/time.h>
+
+#include "tools/backend/client/lockstep_protocol.h"
+
+#define FAILSIM_REPLACEMENT extern "C" __attribute__((visibility("default")))
+
+// This is the C library's own function of that name.
+#define FAILSIM_ORIGINAL(name)                                     \
+  ([] {                                                            \
+    static std::atomic<void*> resolved;                            \
+    if (resolved == nullptr) resolved = ::dlsym(RTLD_NEXT, #name); \
+    return reinterpret_cast<decltype(&::name)>(resolved.load());   \
+  }())
+
+namespace failsim::preload {
+
+using Nanoseconds = std::int64_t;
+
+inline constexpr Nanoseconds kMicrosecond = 1000;
+inline constexpr Nanoseconds kMillisecond = 1000 * kMicrosecond;
+inline constexpr Nanoseconds kSecond = 1000 * kMillisecond;
+// Longer times are cut to this, so that the sum of two times cannot overflow.
+inline constexpr Nanoseconds kLongest = INT64_MAX / 2 - kSecond;
+
+Nanoseconds nanoseconds_in(const timespec& time);
+Nanoseconds nanoseconds_in(const timeval& time);
+timespec as_timespec(Nanoseconds time);
+timeval as_timeval(Nanoseconds time);
+bool is_valid(const timespec* time);
+
+bool is_attached();
+// Returns false for the clocks that count processor time.
+bool is_virtual(clockid_t clock);
+// All deadlines in the library are on this clock.
+Nanoseconds now();
+Nanoseconds time_on(clockid_t clock);
+// Converts a time of any virtual clock. Its size shows which clock that is.
+Nanoseconds deadline_at(const timespec& time);
+Nanoseconds real_now();
+
+// Opens a connection to the backend and sends the message. If `signal` is not 0, the kernel sends
+// it to `owner` when the reply comes or the cluster is reset. Returns -1 if that fails.
+int begin_wait(lockstep::Verb verb, Nanoseconds deadline, int signal = 0, f_owner_ex owner = {});
+// Cancels the wait, also if a child has inherited the connection. It preserves errno.
+void end_wait(int connection);
+
+}  // namespace failsim::preload

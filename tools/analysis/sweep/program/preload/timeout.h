@@ -1,0 +1,54 @@
+// Gives a blocking call of the C library a deadline in virtual time.
+#pragma once
+
+#include <csignal>
+
+#include "tools/analysis/sweep/program/preload/shared_clock.h"
+
+namespace failsim::preload {
+
+// While it exists, a signal interrupts this thread at the deadline. The signal also comes when the
+// cluster is reset, so the caller must check the time.
+class Timeout {
+ public:
+  explicit Timeout(Nanoseconds deadline, lockstep::Verb verb = lockstep::Verb::kSleep);
+  ~Timeout();
+  Timeout(const Timeout&) = delete;
+  Timeout& operator=(const Timeout&) = delete;
+
+  // A call such as ppoll() takes these two. `wanted` is the program's own mask, or null.
+  const sigset_t* mask(const sigset_t* wanted);
+  const timespec* real_duration() const;
+
+  // A call that waits on a futex takes this time of CLOCK_MONOTONIC. The signal's handler moves it
+  // into the past, which also ends a call that has not begun yet, or that restarts after a signal.
+  const timespec* real_deadline();
+
+  // Returns true if the last call failed with EINTR because of this object.
+  bool has_interrupted() const;
+
+ private:
+  sigset_t mask_before_;
+  sigset_t mask_during_;
+  int connection_;
+};
+
+// Repeats `call(duration, mask)`, which behaves like ppoll(), until it has a result or times out.
+template <typename Call>
+int poll_until(Nanoseconds deadline, const sigset_t* mask, const Call& call) {
+  constexpr timespec kAtOnce = {};
+  for (;;) {
+    if (const int ready = call(&kAtOnce, mask); ready != 0 || now() >= deadline) return ready;
+    Timeout timeout(deadline);
+    const int ready = call(timeout.real_duration(), timeout.mask(mask));
+    if (ready > 0 || (ready < 0 && !timeout.has_interrupted())) return ready;
+  }
+}
+
+// Returns false if a signal of the program ended the sleep.
+bool sleep_until(Nanoseconds deadline);
+
+// Lets real time pass. The thread stays runnable, so that no virtual time passes.
+void yield_for(Nanoseconds duration);
+
+}  // namespace failsim::preload

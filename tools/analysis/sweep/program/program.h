@@ -1,0 +1,84 @@
+// The user's program, which is a command or a PowerShell script.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace failsim::cli::sweep {
+
+class RunClock;
+
+inline constexpr std::size_t kMostOutputBytes = std::size_t{16} << 20;
+
+// These are changes to the environment of this process. An empty value removes the variable.
+using Environment = std::map<std::string, std::string>;
+
+enum class StopReason : std::uint8_t {
+  kNone,
+  kTimeLimit,
+  kPrompt,
+  kSpinning,
+  kFlood,
+  kKilled,
+  kResourceLimit,
+  kComputerOff
+};
+
+// The output from `offset` up to the next mark was written at this time of the RunClock.
+struct OutputMark {
+  std::size_t offset = 0;
+  std::int64_t time_ns = 0;
+};
+
+struct ProgramEnd {
+  // A signal gives 128 plus its number. A program that was stopped has no exit code.
+  std::optional<int> exit;
+  StopReason stopped = StopReason::kNone;
+  std::string prompt;       // This is the question that had no answer.
+  std::string stop_detail;  // If it is set, ending_text() returns it.
+
+  std::chrono::milliseconds limit{0};
+  std::chrono::milliseconds duration{0};  // The RunClock measures this and the limit.
+  std::chrono::milliseconds real_duration{0};
+  // It is false on real processes, and if virtual time had to follow real time.
+  bool is_time_exact = false;
+
+  std::string output;  // It contains standard output and standard error.
+  std::vector<OutputMark> output_marks;
+
+  // These are known only for a script that has exited. The first two have the messages of the first
+  // errors and warnings that it displayed.
+  std::vector<std::string> errors;
+  std::vector<std::string> warnings;
+  std::vector<std::string> not_simulated;  // An example is "cmdlet Get-ADUser".
+};
+
+struct ProgramStart {
+  Environment environment;
+  std::chrono::milliseconds limit{0};
+  std::size_t copies = 1;    // They run at the same time.
+  bool keeps_files = false;  // A script finds its folder as the previous run has left it.
+  // Any thread may request the stop. When request_stop() returns, the program can do nothing more.
+  std::stop_token kill;
+  std::function<void(std::string_view)> on_output;  // It may be empty.
+};
+
+class Program {
+ public:
+  virtual ~Program() = default;
+
+  // Returns the end of each copy. It leaves none of the run's processes behind.
+  virtual std::vector<ProgramEnd> run(RunClock& clock, const ProgramStart& start) = 0;
+};
+
+// Returns a predicate such as "exited with 1: LAST LINE" or "did not end within 5m".
+std::string ending_text(const ProgramEnd& end);
+
+}  // namespace failsim::cli::sweep

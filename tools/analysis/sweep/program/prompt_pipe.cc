@@ -1,0 +1,70 @@
+#include "tools/analysis/sweep/program/prompt_pipe.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "tools/analysis/sweep/program/process_status.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr std::size_t kLongestPrompt = 4096;
+
+// The `read` of a shell takes single bytes, and shows its prompt only on a terminal.
+bool is_asking(const PipeReader& reader, const std::string& shown) {
+  if (reader.bytes == 1) return true;
+  if (shown.empty()) return false;
+  return !shown.ends_with('\n') || shown.ends_with("?\n") || reader.program == "pwsh" ||
+         reader.program.starts_with("python");
+}
+
+// PowerShell lists the choices on a line below the question.
+std::string prompt_in(const std::string& shown) {
+  std::string line = last_line_of(shown);
+  if (line.find("[?] Help") != std::string::npos)
+    line = last_line_of(shown.substr(0, shown.rfind('\n')));
+  if (line.ends_with(':')) line.pop_back();
+  return line;
+}
+
+}  // namespace
+
+PromptPipe::PromptPipe(const std::vector<PromptAnswer>& answers) : answers_(answers) {
+  int ends[2];
+  struct stat status = {};
+  if (::pipe2(ends, O_CLOEXEC) != 0 || ::fstat(ends[0], &status) != 0)
+    fail_errno("Opening a pipe failed", "Try again.");
+  read_end_ = FileDescriptor(ends[0]);
+  write_end_ = FileDescriptor(ends[1]);
+  ::fcntl(write_end_.get(), F_SETFL, O_NONBLOCK);
+  inode_ = status.st_ino;
+}
+
+void PromptPipe::serve(pid_t root, ProgramEnd& end, const std::function<void()>& read_output) {
+  if (!shows_system_calls(root)) write_end_ = {};
+  if (write_end_.get() < 0) return;
+  const std::optional<PipeReader> reader = find_pipe_reader(root, inode_);
+  if (!reader) return;
+  read_output();
+  const std::size_t length = std::min(end.output.size() - answered_until_, kLongestPrompt);
+  const std::string shown = printable(end.output.substr(end.output.size() - length));
+  if (!is_asking(*reader, shown)) {
+    write_end_ = {};
+    return;
+  }
+  const std::optional<std::string> answer = answers_.take(prompt_in(shown));
+  if (!answer) {
+    end.stopped = StopReason::kPrompt;
+    end.prompt = prompt_in(shown);
+    return;
+  }
+  const std::string line = *answer + "\n";
+  if (::write(write_end_.get(), line.data(), line.size()) != std::ssize(line))
+    fail_usage("The value of --answer is too long for a pipe.", "");
+  answered_until_ = end.output.size();
+}
+
+}  // namespace failsim::cli::sweep
