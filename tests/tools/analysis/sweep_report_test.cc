@@ -1,0 +1,274 @@
+// What a user reads of a sweep: its result, its summary, its progress, its JUnit file and its
+// pages.
+#include <fstream>
+
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <gtest/gtest.h>
+
+#include "cluster/base/unicode.h"
+#include "tests/temporary_directory.h"
+#include "tools/analysis/sweep/report/merge.h"
+#include "tools/analysis/sweep/report/pages.h"
+#include "tools/analysis/sweep/report/progress.h"
+#include "tools/analysis/sweep/report/report.h"
+#include "tools/analysis/sweep/report/run_view.h"
+#include "tools/analysis/sweep/report/text.h"
+
+namespace failsim::cli::sweep::report_test {
+namespace {
+
+using std::chrono::seconds;
+
+bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+std::string summary(const json::object& result) {
+  std::string text;
+  for (const std::string& line : summary_lines(result)) text += line + "\n";
+  return text;
+}
+
+class SweepReport : public testing::Test {
+ protected:
+  SweepReport() {
+    make_directories(folder_ / "scripts");
+    options_.runs = folder_ / "runs";
+    options_.script.emplace().file = folder_ / "scripts/Patch.ps1";
+    replace_file(options_.script->file, "\xEF\xBB\xBFSuspend-ClusterNode $n\r\n\tReboot '<i>'\r\n");
+    Request& pause = run_.changes.emplace_back();
+    pause.operation = "pauseNode";
+    pause.name = "pauseNode/A";
+    pause.title = "node pause <i>";
+    pause.origin = {"C:\\Work\\Patch.ps1", 1, "Suspend-ClusterNode"};
+    run_.requests = 1;
+    run_.program.exit = 0;
+    report_.emplace(options_).add_baseline(run_, {});
+  }
+
+  json::object add(Outcome outcome, std::uint64_t line = 2, std::optional<Problem> doubt = {}) {
+    Trial trial{.faults = {{&sweep_fault_named("refused"), 1, run_.changes.front()}},
+                .runs = {&run_},
+                .judgement = {outcome},
+                .doubt = std::move(doubt),
+                .replay = "replay <i>"};
+    if (outcome >= Outcome::kFalseSuccess)
+      trial.judgement.problems = {{"check", "<i> broke", "", "", {"Patch.ps1", line, "Reboot"}}};
+    return report_->add_run(++runs_, trial);
+  }
+
+  json::object finish(std::uint64_t not_run = 0, Ending ending = Ending::kComplete) {
+    return report_->finish(not_run, ending);
+  }
+  std::string file(const char* name) const { return read_file(report_->folder() / name).value(); }
+  std::string saved(const char* name, const json::value& result) const {
+    EXPECT_TRUE(std::ofstream(folder_ / name) << json::serialize(result));
+    return (folder_ / name).string();
+  }
+
+  const TemporaryDirectory temporary_;
+  const fs::path folder_ = temporary_.path();
+  Options options_;
+  sweep::Run run_;
+  std::optional<Report> report_;
+  std::size_t runs_ = 0;
+};
+
+TEST_F(SweepReport, CountsOutcomesApartAndKeepsTheVerdicts) {
+  for (const Outcome outcome : {Outcome::kDone, Outcome::kGaveUp, Outcome::kAskedOperator})
+    add(outcome);
+  EXPECT_EQ(exit_code_of(finish()), 0);
+  add(Outcome::kHang);
+  EXPECT_TRUE(add(Outcome::kDone, 0, Problem{"missed", "no fault"}).at("outcome").is_null());
+  EXPECT_EQ(exit_code_of(finish()), 3);
+  add(Outcome::kFalseSuccess);
+  add(Outcome::kHarm);
+  const json::object result = finish();
+  EXPECT_EQ(exit_code_of(result), 1);
+  for (const std::string_view name : kOutcomeNames) EXPECT_EQ(result.at("outcomes").at(name), 1);
+  EXPECT_PRED2(has, summary(result),
+               "\n7 runs: 3 passed, 2 failed, 2 inconclusive.\n   1  did its job\n   1  gave up");
+  EXPECT_PRED2(has, file("junit.xml"), R"(tests="7" failures="2" errors="2" skipped="0")");
+  EXPECT_TRUE(file("sweep.json").starts_with(R"({"sweep":1,)"));
+}
+
+TEST_F(SweepReport, GroupsRunsByTheirLineAndQuotesIt) {
+  for (int i = 0; i < 30; ++i) add(Outcome::kFalseSuccess, 1);
+  add(Outcome::kHarm, 1);
+  for (int i = 0; i < 20; ++i) add(Outcome::kHarm, 2);
+  const json::object result = finish();
+  std::vector<std::size_t> sizes;
+  for (const json::value& finding : result.at("findings").as_array())
+    sizes.push_back(finding.at("cases").as_array().size());
+  EXPECT_EQ(sizes, (std::vector<std::size_t>{20, 1, 30}));
+  EXPECT_PRED2(has, summary(result),
+               "      fault at: Patch.ps1:1 (Suspend-ClusterNode): Suspend-ClusterNode $n\n"
+               "      look at: Patch.ps1:2 (Reboot): Reboot '<i>'\n"
+               "      again: replay <i>\n");
+  EXPECT_LT(summary_lines(result).size(), 30U);
+}
+
+TEST_F(SweepReport, QuotesOnlyScriptsInTheFolder) {
+  replace_file(folder_ / "outside.ps1", "text");
+  replace_file(folder_ / "scripts/data.txt", "text");
+  replace_file(folder_ / "scripts/wide.ps1", std::string("\xFF\xFEo\0k\0", 6));
+  fs::create_symlink(folder_ / "outside.ps1", folder_ / "scripts/link.ps1");
+  const SourceLines sources({folder_ / "scripts"});
+  for (const std::string& name : std::vector<std::string>{"../outside.ps1", folder_ / "outside.ps1",
+                                                          "link.ps1", "data.txt", "", "/"})
+    EXPECT_EQ(sources.describe({name, 1}).at("source"), "") << name;
+  EXPECT_EQ(sources.describe({"wide.ps1", 1}).at("source"), "ok");
+  EXPECT_EQ(sources.describe({"wide.ps1", 2}).at("source"), "");
+}
+
+TEST_F(SweepReport, GivesNoAllClearForRunsThatWereNotMade) {
+  EXPECT_EQ(exit_code_of(finish()), 3);
+  EXPECT_PRED2(has, file("junit.xml"), "<error message=\"No fault was tried");
+  EXPECT_EQ(exit_code_of(finish(5, Ending::kBudget)), 3);
+  add(Outcome::kDone);
+  EXPECT_EQ(exit_code_of(finish(4, Ending::kBudget)), 0);
+  EXPECT_PRED2(has, file("junit.xml"), "<skipped message=\"The budget left out 4 cases.");
+  EXPECT_EQ(exit_code_of(finish(4, Ending::kInterrupted)), 3);
+  for (const char* name : {"junit.xml", "report.html"})
+    EXPECT_PRED2(has, file(name), "The sweep was interrupted.");
+}
+
+TEST_F(SweepReport, KeepsTheWholeOutputOfAFailedBaseline) {
+  run_.program.output = std::string(2 * html::kOutputBytesShown, 'x') + "\nThe cause\n\nBye\n";
+  const json::object result =
+      report_->finish_without_baseline({&run_}, Ending::kBaselineFailed, "It failed.");
+  EXPECT_TRUE(file("baseline.txt") == run_.program.output);
+  for (const std::string& text :
+       {summary(result), file("report.html"), file("baseline.html"), file("junit.xml")})
+    EXPECT_TRUE(has(text, "The cause"));
+  EXPECT_PRED2(has, file("junit.xml"), "<error message=\"It failed.");
+}
+
+TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
+  run_.program.not_simulated = {"cmdlet Get-ADUser"};
+  run_.program.errors = {"No such user."};
+  report_->add_baseline(run_, {});
+  EXPECT_PRED2(has, summary(finish()), "does not simulate: cmdlet Get-ADUser\n");
+  EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).back(),
+            "WARNING  the script goes on after an error: No such user.");
+}
+
+TEST_F(SweepReport, KeepsTextAsText) {
+  const std::string odd = "<i>\"\x1b[31m\xff";
+  run_.program.output = "\x1b[31m<i> red\xff";
+  run_.program.prompt = odd;
+  run_.timeline.push_back({0, 0, "read", odd, 1, {odd, 3, odd}});
+  run_.faults.push_back({.kind = "refused", .nodes = {odd}});
+  Baseline baseline;
+  baseline.warnings = {{"check", odd}};
+  report_->add_baseline(run_, baseline);
+  add(Outcome::kHarm);
+  add(Outcome::kAskedOperator);
+  const std::string text = summary(finish());
+  EXPECT_PRED2(has, text, "\nWARNING  without any fault, <i>");
+  EXPECT_FALSE(has(text, "\x1b"));
+  EXPECT_PRED2(has, file("run-1.html"), "<pre>&lt;i&gt; red?</pre>");
+  for (const char* name : {"run-1.html", "baseline.html", "report.html", "junit.xml"}) {
+    EXPECT_FALSE(has(file(name), "<i>")) << name;
+    EXPECT_TRUE(characters_in(file(name))) << name;
+  }
+}
+
+TEST_F(SweepReport, CollapsesPollingOnThePage) {
+  for (std::int64_t second = 0; second < 3000; ++second) {
+    if (second == 1000) run_.timeline.push_back({second * kSecond, 0, "change", "resume"});
+    for (const std::uint64_t line : {1U, 2U})
+      run_.timeline.push_back({second * kSecond, 0, "read", "GET", 1, {"Patch.ps1", line}});
+  }
+  run_.ended_ns = 3000 * kSecond;
+  EXPECT_EQ(html::collapsed(run_.timeline).size(), 5U);
+  add(Outcome::kHang);
+  EXPECT_PRED2(has, file("run-1.html"), "(1000 reads until 16:39.00)");
+  EXPECT_PRED2(has, file("run-1.html"), "2000 reads: GET, at 16:40.00 for 33 min 19 s");
+  EXPECT_LT(file("run-1.html").size(), 20'000U);
+}
+
+TEST_F(SweepReport, MergesOnlyDifferentShardsOfOneSweep) {
+  options_.shards = 2;
+  EXPECT_EQ(exit_code_of(finish()), 0);
+  const std::string first = saved("1", finish());
+  EXPECT_EQ(exit_code_of(merge_results({first})), 3);
+  EXPECT_PRED2(has, junit_of(merge_results({first})), "<error message=\"The results of 1 shard");
+  options_.shard = 2;
+  const auto merged_with = [&](const json::object& second) {
+    return exit_code_of(merge_results({first, saved("2", second)}));
+  };
+  EXPECT_EQ(merged_with(finish()), 3);
+  add(Outcome::kDone);
+  EXPECT_EQ(merged_with(finish()), 0);
+  EXPECT_EQ(merged_with(finish(1, Ending::kInterrupted)), 3);
+  EXPECT_THROW(merge_results({first, first}), Failure);
+  options_.script->arguments = {"other"};
+  EXPECT_THROW(merged_with(finish()), Failure);
+}
+
+TEST_F(SweepReport, MergesTheShardsOfAnEarlierRelease) {
+  const json::object result = merge_results({saved("old", json::parse(R"({
+    "sweep": 1, "command": "x", "shard": 1, "shards": 1, "not_run": 2,
+    "baseline": {"requests": 1, "changes": [{"name": "a", "title": "A"}], "duration_ms": 5,
+                 "page": "/runs/1/baseline.html"},
+    "runs": [{"case": "a:refused", "when": "when", "operation": "a", "replay": "x", "exit": 0,
+              "page": "/runs/1/run-1.html", "verdict": "fail", "check": "c", "problems": ["p"]}]})"))});
+  EXPECT_EQ(exit_code_of(result), 1);
+  EXPECT_PRED2(has, summary(result), "1 run: 0 passed, 1 failed. The budget left out 2 cases.");
+  EXPECT_PRED2(has, html::matrix_page(result, "/runs/2"),
+               R"(<td><a class="mark fail" href="../1/run-1.html")");
+}
+
+void collect(json::value& value, std::vector<json::value*>& values) {
+  values.push_back(&value);
+  if (value.is_array()) {
+    for (json::value& item : value.get_array()) collect(item, values);
+  } else if (value.is_object()) {
+    for (auto& field : value.get_object()) collect(field.value(), values);
+  }
+}
+
+TEST_F(SweepReport, RefusesOrReportsAShardWithAnyDamagedField) {
+  add(Outcome::kHarm);
+  json::value result = finish();
+  std::vector<json::value*> values;
+  collect(result, values);
+  std::size_t refused = 0;
+  for (json::value* value : values) {
+    for (json::value other : json::array{nullptr, -1, "<i>", json::array()}) {
+      value->swap(other);
+      try {
+        const json::object merged = merge_results({saved("damaged", result)});
+        EXPECT_NE(exit_code_of(merged), 0);
+        EXPECT_FALSE(summary_lines(merged).empty());
+        EXPECT_FALSE(has(junit_of(merged) + html::matrix_page(merged, folder_), "<i>"));
+      } catch (const Failure&) {
+        ++refused;
+      }
+      value->swap(other);
+    }
+  }
+  EXPECT_GT(refused, values.size());
+}
+
+TEST_F(SweepReport, ShowsTheTimeLeftWithoutFloodingALog) {
+  const json::object failed = add(Outcome::kHarm);
+  const auto log_with = [&](std::optional<seconds> budget) {
+    testing::internal::CaptureStderr();
+    const SweepProgress::Clock::time_point start;
+    SweepProgress progress(true, budget, start);
+    progress.plan(2000, start);
+    for (int run = 1; run <= 2000; ++run) progress.finished(failed, start + seconds(run));
+    return testing::internal::GetCapturedStderr();
+  };
+  const std::string log = log_with({});
+  EXPECT_PRED2(has, log, "[1/2000] FAIL  pauseNode/A:refused  (1 failed, about 33 min left)\n");
+  EXPECT_PRED2(has, log, "(2000 failed)\n");
+  EXPECT_LT(std::ranges::count(log, '\n'), 30);
+  EXPECT_PRED2(has, log_with(seconds(31)), "(1 failed, about 30 s left)");
+}
+
+}  // namespace
+}  // namespace failsim::cli::sweep::report_test

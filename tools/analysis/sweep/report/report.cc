@@ -1,0 +1,292 @@
+#include "tools/analysis/sweep/report/report.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <boost/json/serialize.hpp>
+
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "node/incident/evidence_json.h"
+#include "node/incident/phrases.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/report/merge.h"
+#include "tools/analysis/sweep/report/pages.h"
+#include "tools/analysis/sweep/report/text.h"
+#include "tools/check/report/run_directory.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr const char* kFirstPage = "report.html";
+constexpr const char* kBaselinePage = "baseline.html";
+
+fs::path new_report_folder(const fs::path& runs) {
+  const Result<fs::path> created =
+      history::create_run_directory(runs, std::chrono::system_clock::now());
+  if (!created) fail(created.error());
+  return fs::absolute(created.value()).lexically_normal();
+}
+
+std::string write_report_file(const fs::path& file, const std::string& content) {
+  if (const auto written = history::write_run_file(file, content); !written) fail(written.error());
+  return file.string();
+}
+
+json::object write_result_files(json::object result, const fs::path& folder) {
+  result["report"] = write_report_file(folder / kFirstPage, html::matrix_page(result, folder));
+  write_report_file(folder / "junit.xml", junit_of(result));
+  write_report_file(folder / "sweep.json", json::serialize(result) + "\n");
+  return result;
+}
+
+std::vector<fs::path> source_folders(const Options& options) {
+  if (options.script) return {fs::absolute(options.script->file).parent_path()};
+  std::vector<fs::path> folders;
+  for (const std::string& word : options.command) {
+    std::error_code absent;
+    if (fs::is_regular_file(word, absent)) folders.push_back(fs::absolute(word).parent_path());
+  }
+  folders.push_back(fs::current_path());
+  return folders;
+}
+
+std::string reported_command(const Options& options) {
+  std::string text = options.script ? shell_word(options.script->file.string()) : "";
+  for (const std::string& word : options.script ? options.script->arguments : options.command)
+    text += (text.empty() ? "" : " ") + shell_word(word);
+  return text;
+}
+
+json::array last_output_lines(const std::string& output) {
+  constexpr std::size_t kLines = 20;
+  constexpr std::size_t kColumns = 300;
+  constexpr std::size_t kBytes = 32 << 10;
+  std::string text = printable(output.substr(output.size() - std::min(output.size(), kBytes)));
+  json::array lines;
+  while (lines.size() < kLines) {
+    text.erase(text.find_last_not_of(" \n") + 1);
+    if (text.empty()) break;
+    const std::size_t begin = text.rfind('\n') + 1;
+    lines.emplace(lines.begin(), cut_to_columns(text.substr(begin), kColumns));
+    text.erase(begin);
+  }
+  return lines;
+}
+
+const char* fault_position(const Request& request) {
+  if (request.operation == kStartOperation) return "start";
+  return request.is_read ? "read" : request.is_power_action ? "power" : "change";
+}
+
+// A script that meets errors without any fault may not have tried what it does on Windows.
+std::vector<Problem> emulation_warnings(const ProgramEnd& end) {
+  std::vector<Problem> warnings;
+  if (!end.not_simulated.empty()) {
+    warnings.push_back({"not simulated", "the script uses what failsim does not simulate: " +
+                                             incident::first_few(end.not_simulated)});
+  }
+  if (end.exit == 0 && !end.errors.empty()) {
+    warnings.push_back(
+        {"errors", "the script goes on after an error: " + last_line_of(end.errors.front())});
+  }
+  return warnings;
+}
+
+void add_program_fields(const Trial& trial, json::object& row) {
+  std::chrono::milliseconds real{0};
+  bool is_exact = !trial.runs.empty();
+  std::string prompt;
+  for (const Run* run : trial.runs) {
+    real += run->program.real_duration;
+    is_exact = is_exact && run->program.is_time_exact;
+    if (prompt.empty()) prompt = run->program.prompt;
+    if (prompt.empty() && run->other_copy) prompt = run->other_copy->prompt;
+  }
+  const ProgramEnd* const end = trial.runs.empty() ? nullptr : &trial.runs.front()->program;
+  row["exit"] = end != nullptr && end->exit ? json::value(*end->exit) : json::value();
+  row["prompt"] = as_one_line(prompt);
+  row["duration_ms"] = end == nullptr ? 0 : end->duration.count();
+  row["real_ms"] = real.count();
+  row["overhead_ms"] = (std::max(trial.elapsed, real) - real).count();
+  row["exact_time"] = is_exact;
+}
+
+}  // namespace
+
+Report::Report(const Options& options)
+    : options_(options),
+      folder_(new_report_folder(options.runs)),
+      sources_(source_folders(options)),
+      baseline_(baseline_json({})) {}
+
+std::string Report::write(const std::string& name, const std::string& content) const {
+  return write_report_file(folder_ / name, content);
+}
+
+json::array Report::problems_json(const std::vector<Problem>& problems) const {
+  json::array rows;
+  for (const Problem& problem : problems) {
+    rows.push_back({{"check", problem.check},
+                    {"text", problem.text},
+                    {"origin", sources_.describe(problem.origin)}});
+  }
+  return rows;
+}
+
+json::object Report::baseline_json(const Run& run) const {
+  json::array changes;
+  std::multimap<std::size_t, const Request*> in_order;
+  for (const Request& change : run.changes) {
+    changes.push_back({{"name", change.name}, {"title", change.title}});
+    in_order.emplace(change.position, &change);
+  }
+  for (const Request& action : run.power_actions) in_order.emplace(action.position, &action);
+  json::array actions;
+  for (const auto& [position, action] : in_order) {
+    actions.push_back({{"name", action->name},
+                       {"title", action->title},
+                       {"origin", sources_.describe(action->origin)}});
+  }
+  return {{"requests", run.requests},
+          {"changes", std::move(changes)},
+          {"actions", std::move(actions)},
+          {"duration_ms", run.program.duration.count()},
+          {"page", ""},
+          {"passed", false},
+          {"monitor", false},
+          {"last_lines", json::array()},
+          {"warnings", problems_json(emulation_warnings(run.program))}};
+}
+
+json::object Report::add_baseline(const Run& run, const Baseline& baseline) {
+  baseline_ = baseline_json(run);
+  json::array warnings = baseline_.at("warnings").as_array();
+  for (const json::value& harm : problems_json(baseline.warnings)) warnings.push_back(harm);
+  baseline_["passed"] = true;
+  baseline_["monitor"] = baseline.is_monitor;
+  baseline_["warnings"] = warnings;
+  baseline_["output_file"] = write_output("baseline", {&run});
+  baseline_["page"] = write(kBaselinePage, html::baseline_page("", warnings, {&run}, sources_));
+  return baseline_;
+}
+
+void Report::reuse_baseline(json::object baseline) {
+  baseline_ = std::move(baseline);
+}
+
+json::object Report::row_of(const Trial& trial) const {
+  const Step step = trial.faults.empty() ? Step() : trial.faults.back();
+  const bool has_step = !trial.faults.empty();
+  const Outcome outcome = trial.judgement.outcome;
+  const std::vector<Problem> problems =
+      trial.doubt ? std::vector{*trial.doubt} : trial.judgement.problems;
+  const Problem worst = problems.empty() ? Problem() : problems.front();
+  json::array texts;
+  for (const Problem& problem : problems) texts.emplace_back(problem.text);
+  json::object row = {
+      {"case", trial.name.empty() && has_step ? name_of(trial.faults) : trial.name},
+      {"when", trial.when.empty() && has_step ? sentence_of(trial.faults) : trial.when},
+      {"verdict", trial.doubt ? "inconclusive" : verdict_of(outcome, options_.timeout.has_value())},
+      {"outcome", trial.doubt ? json::value() : json::value(name_of(outcome))},
+      {"check", problems.empty() ? json::value() : json::value(worst.check)},
+      {"problems", std::move(texts)},
+      {"unfinished", trial.doubt ? json::array() : problems_json(trial.judgement.unfinished)},
+      {"origin", sources_.describe(worst.origin)},
+      {"blamed", worst.request},
+      {"blamed_title", worst.title},
+      {"kind", has_step ? step.fault->name : ""},
+      {"at", has_step ? fault_position(step.request) : ""},
+      {"operation", step.request.operation},
+      {"title", step.request.title},
+      {"fault_origin", sources_.describe(step.request.origin)},
+      {"replay", trial.replay}};
+  add_program_fields(trial, row);
+  for (const auto& [key, value] : trial.fields) row[key] = value;
+  return row;
+}
+
+std::string Report::write_output(const std::string& stem,
+                                 const std::vector<const Run*>& runs) const {
+  std::string output;
+  for (const Run* run : runs) {
+    if (run != runs.front()) output += "\n--- The second run ---\n";
+    output += run->program.output;
+    if (run->other_copy) output += "\n--- The second copy ---\n" + run->other_copy->output;
+  }
+  return write(stem + ".txt", output);
+}
+
+void Report::write_evidence(const std::string& name, const Trial& trial, json::object& row) const {
+  if (trial.runs.empty() || !trial.runs.back()->evidence) return;
+  row["evidence"] = write(name, encode_evidence(*trial.runs.back()->evidence));
+}
+
+json::object Report::add_run(std::size_t number, const Trial& trial) {
+  const std::string stem = "run-" + std::to_string(number);
+  json::object row = row_of(trial);
+  if (!options_.only.empty()) row["output_file"] = write_output(stem, trial.runs);
+  if (!options_.only.empty() || row.at("verdict") != "pass")
+    write_evidence(stem + "." + incident::kEvidenceFile, trial, row);
+  row["page"] = write(stem + ".html", html::run_page(row, trial.runs, sources_, true));
+  const std::lock_guard lock(mutex_);
+  rows_[number] = row;
+  return row;
+}
+
+json::object Report::finish(std::uint64_t not_run, Ending ending, const std::string& error) {
+  const std::lock_guard lock(mutex_);
+  json::array runs;
+  for (const auto& [number, row] : rows_) runs.push_back(row);
+  json::object baseline = baseline_;
+  baseline.stable_erase("warnings");
+  json::object result = {
+      {"sweep", kResultFormat},  // The script `collect` expects this field first.
+      {"command", reported_command(options_)},
+      {"backend", options_.is_virtual ? "virtual" : "processes"},
+      {"shard", options_.shard},
+      {"shards", options_.shards},
+      {"ended", kEndingNames.at(static_cast<std::size_t>(ending))},
+      {"error", error},
+      {"real_ms", (std::chrono::steady_clock::now() - began_) / std::chrono::milliseconds(1)},
+      {"baseline", std::move(baseline)},
+      {"warnings", baseline_.at("warnings")},
+      {"not_run", not_run},
+      {"runs", std::move(runs)}};
+  add_totals(result);
+  return write_result_files(std::move(result), folder_);
+}
+
+json::object Report::finish_without_baseline(const std::vector<const Run*>& runs, Ending ending,
+                                             const std::string& error) {
+  if (!runs.empty()) {
+    baseline_ = baseline_json(*runs.back());
+    baseline_["last_lines"] = last_output_lines(runs.back()->program.output);
+    baseline_["output_file"] = write_output("baseline", runs);
+    baseline_["page"] = write(
+        kBaselinePage, html::baseline_page(error.empty() ? "The sweep was interrupted." : error, {},
+                                           runs, sources_));
+  }
+  return finish(0, ending, error);
+}
+
+json::object Report::finish_single_run(const Trial& trial) {
+  json::object row = row_of(trial);
+  row["command"] = reported_command(options_);
+  row["warnings"] = trial.runs.empty()
+                        ? json::array()
+                        : problems_json(emulation_warnings(trial.runs.front()->program));
+  row["output_file"] = write_output("output", trial.runs);
+  write_evidence(incident::kEvidenceFile, trial, row);
+  const std::string page = write(kFirstPage, html::run_page(row, trial.runs, sources_, false));
+  row["page"] = page;
+  row["report"] = page;
+  return row;
+}
+
+json::object write_merged_report(const std::vector<std::string>& files, const fs::path& runs) {
+  json::object merged = merge_results(files);
+  return write_result_files(std::move(merged), new_report_folder(runs));
+}
+
+}  // namespace failsim::cli::sweep
