@@ -44,6 +44,7 @@ add_library(node_lib STATIC
   api/fault_requests.cc
   api/governing_route.cc
   api/interception.cc
+  api/request_origin.cc
   api/metrics.cc
   api/model_json.cc
   api/model_metrics.cc

@@ -53,6 +53,7 @@ struct HttpRequest {
   std::string identify = {};  // WSMANIDENTIFY
   std::shared_ptr<std::any> connection = nullptr;
   std::string user_agent = {};
+  std::string origin = {};  // This is the header Request-Origin (node/api/request_origin.h).
   std::string time_limit = {};  // the header kTimeLimitHeader
 };
 

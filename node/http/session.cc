@@ -233,6 +233,7 @@ void HttpSession::serve() {
   request.identify = std::string(view(message["WSMANIDENTIFY"]));
   request.connection = of_handler_;
   request.user_agent = std::string(view(message[http::field::user_agent]));
+  request.origin = std::string(view(message["Request-Origin"]));
   request.time_limit = std::string(view(message[kTimeLimitHeader]));
   // RFC 6455, section 4.1. An offer of another protocol, such as h2c, is ignored.
   if (message.method() == http::verb::get && message.version() >= 11 &&

@@ -3,8 +3,11 @@
 
 #include <string>
 
+#include "cluster/base/unicode.h"
+#include "node/api/request_origin.h"
 #include "node/model/condition.h"
 #include "tests/fuzz/target.h"
+#include "tools/backend/client/http.h"
 #include "tools/windows/gateway/shell/path_translation.h"
 #include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/shell/single_cmdlet.h"
@@ -114,14 +117,25 @@ void try_ntlm_name(const std::string& text) {
   require((name.domain + name.user).find_first_of(std::string(":\r\n#\\\0", 6)) == text.npos);
 }
 
+void try_origin(const std::string& text) {
+  const auto origin = node::parse_request_origin(text);
+  if (!origin) return;
+  require(origin->script == as_one_line(origin->script));
+  const std::string again = std::to_string(origin->line) + " " +
+                            cli::percent_encoded(origin->cmdlet) + " " +
+                            cli::percent_encoded(origin->script);
+  require(again.size() > node::kLongestOrigin || node::parse_request_origin(again) == origin);
+}
+
 }  // namespace
 }  // namespace failsim::remote
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim::remote;
   constexpr void (*kParsers[])(const std::string&) = {
-      try_envelope, try_query,    try_command_line, try_cmdlet, try_login,  try_base64,
-      try_escaping, try_selector, try_remoting,     try_path,   try_xpress, try_ntlm_name};
+      try_envelope, try_query,     try_command_line, try_cmdlet,   try_login,
+      try_base64,   try_escaping,  try_selector,     try_remoting, try_path,
+      try_xpress,   try_ntlm_name, try_origin};
   if (size > 0) kParsers[data[0] % std::size(kParsers)]({data + 1, data + size});
   return 0;
 }

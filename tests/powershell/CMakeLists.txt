@@ -12,3 +12,9 @@ foreach(test PowerShell.Observed Deep/PowerShell.Observed)
   set_tests_properties(${test} PROPERTIES LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
 endforeach()
 set_tests_properties(PowerShell.Observed PROPERTIES ENVIRONMENT TEST_TAG=Quick)
+
+set(script_runs ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> ${CMAKE_CURRENT_BINARY_DIR}/installed script_runs.py)
+add_test(NAME PowerShell.ScriptRuns COMMAND ${script_runs} Quick)
+add_test(NAME Deep/PowerShell.ScriptRuns COMMAND ${script_runs} Deep)
+set_tests_properties(PowerShell.ScriptRuns Deep/PowerShell.ScriptRuns PROPERTIES
+  LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)

@@ -4,6 +4,7 @@ add_library(tools_base STATIC
   errors.cc
   files.cc
   json.cc
+  json_socket.cc
   process.cc
   readable.cc
   spawn.cc

@@ -54,10 +54,10 @@ pid_t start_child(const std::vector<std::string>& command, int output, int input
 
 }  // namespace
 
-pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place) {
+pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place, int input) {
   const int output = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (output < 0) fail_errno("Opening " + log.string() + " failed", "Check the permissions there.");
-  const pid_t child = start_child(command, output, -1, place);
+  const pid_t child = start_child(command, output, input, place);
   ::close(output);
   if (child < 0) fail_errno("Starting " + command.front() + " failed", "Check the process limit.");
   return child;

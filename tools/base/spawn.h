@@ -23,8 +23,10 @@ struct Place {
 // the kernel ties the child to the thread that forked it.
 //
 // The child inherits `listener` as descriptor kInheritedListener, and runs in the network namespace
-// of `network`; where these are -1, in that of the caller and without one.
-pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place = {});
+// of `network`; where these are -1, in that of the caller and without one. It reads the descriptor
+// `input`, unless that is -1.
+pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place = {},
+            int input = -1);
 
 struct Finished {
   bool has_succeeded = false;

@@ -4,6 +4,7 @@ failsim_test(remote_test
     command_line_test.cc
     psrp_test.cc
     remote_fuzz_test.cc
+    script_test.cc
     text_test.cc
     xml_test.cc
     xpress_test.cc

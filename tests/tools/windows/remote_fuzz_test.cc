@@ -36,7 +36,8 @@ TEST(RemoteFuzz, HoldsForChangedRequests) {
       R"(/disk/C/Users\\HV01\admin$\Temp/../c:\Büro\ClusterStorage$//a.txt)",
       remote::xpress_sample(),
       std::string("NTLMSSP\0\3", 9) + std::string(19, '\0') +
-          std::string("\4\0\4\0@\0\0\0\6\0\6\0D", 13) + std::string(23, '\0') + "HV01reader:\n"};
+          std::string("\4\0\4\0@\0\0\0\6\0\6\0D", 13) + std::string(23, '\0') + "HV01reader:\n",
+      "12 Get-VM C%3A%5CScripts%2FB%C3%BCro%20a.ps1"};
   std::mt19937_64 random(18);
   for (std::size_t i = 0; i < 8000; ++i) {
     const std::string& seed = seeds[i % seeds.size()];

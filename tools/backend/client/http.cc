@@ -130,6 +130,10 @@ void add_command_to_user_agent(const std::string& command) {
   user_agent() += " (" + command + "; " + std::to_string(::getpid()) + ")";
 }
 
+const std::string& own_user_agent() {
+  return user_agent();
+}
+
 void set_user_agent(const std::string& name) {
   user_agent() = name;
 }

@@ -54,6 +54,7 @@ std::function<void()> begin_exchange(boost::asio::io_context& context, const Htt
 void set_user_agent(const std::string& name);
 // Appends " (COMMAND; PID)", by which a fault sweep recognises the requests of one command.
 void add_command_to_user_agent(const std::string& command);
+const std::string& own_user_agent();
 // Returns true if this process has the User-Agent of a fault sweep.
 bool is_sweep_process();
 // Returns the header Request-Origin of this thread's requests, which the caller may change. At

@@ -9,6 +9,11 @@ add_library(remote STATIC
   coverage.cc
   text.cc
   xml.cc
+  script/file_tree.cc
+  script/relay.cc
+  script/script_folder.cc
+  script/script_run.cc
+  script/worker.cc
   shell/command_line.cc
   shell/host.cc
   shell/hosts.cc
@@ -41,7 +46,7 @@ add_executable(failsim-remote main.cc)
 target_link_libraries(failsim-remote PRIVATE remote launcher)
 
 # The sandbox finds this library beside failsim-remote.
-add_library(failsim-paths MODULE shell/path_translation.cc shell/windows_paths.cc)
+add_library(failsim-paths MODULE shell/hash_seed.cc shell/path_translation.cc shell/windows_paths.cc)
 target_link_libraries(failsim-paths PRIVATE project_options)
 # PowerShell is not sanitized, so it could not load a library that is.
 target_compile_options(failsim-paths PRIVATE -fno-sanitize=all)

@@ -99,7 +99,15 @@ json::value Access::ask(const std::string& method, const std::string& target,
     stamped["writer"] = name(account_.role);
     return client_.write(method, target, stamped);
   }
-  return method == "GET" ? client_.get(target) : client_.write(method, target, body);
+  if (method != "GET") return client_.write(method, target, body);
+  // The client has to know of a long poll, or it would take the node for unresponsive.
+  constexpr std::string_view kWait = "?wait_ms=";
+  const std::size_t query = target.find(kWait);
+  const auto wait = query == std::string::npos
+                        ? std::nullopt
+                        : node::parse_number(target.substr(query + kWait.size()), node::kMost32);
+  return wait ? client_.poll(target.substr(0, query), std::chrono::milliseconds(*wait))
+              : client_.get(target);
 }
 
 // A command has no request id, so it is sent once: to a node that answers, and if possible to none

@@ -1,7 +1,9 @@
-// failsim-remote: started by `failsim up --winrm` and `failsim ssh-command`, not by people.
+// failsim-remote: started by `failsim up --winrm`, `failsim ssh-command` and `--script`, not by
+// people.
 //
 //   failsim-remote winrm --dir DIR --listen ADDRESS:PORT [--sandbox-memory BYTES]
 //   failsim-remote ssh --dir DIR --role ROLE [--sandbox-memory BYTES]
+//   failsim-remote script
 #include <csignal>
 #include <cstdlib>
 
@@ -10,6 +12,7 @@
 #include "cluster/base/units.h"
 #include "tools/backend/client/output.h"
 #include "tools/backend/gateway.h"
+#include "tools/windows/gateway/script/worker.h"
 #include "tools/windows/gateway/shell/ssh.h"
 #include "tools/windows/gateway/wsman/winrm.h"
 
@@ -17,6 +20,7 @@ namespace failsim::remote {
 namespace {
 
 [[noreturn]] void serve(const std::vector<std::string>& words) {
+  if (words.size() == 1 && words[0] == "script") serve_script();
   // During a rolling upgrade, the supervisor may be of a release that passes no limit.
   const bool has_limit = words.size() == 7 && words[5] == "--sandbox-memory";
   const Result<std::uint64_t> memory =

@@ -1,6 +1,7 @@
 #include "tools/windows/gateway/shell/host.h"
 
 #include <csignal>
+#include <thread>
 
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
@@ -53,6 +54,31 @@ std::pair<FileDescriptor, FileDescriptor> connected_pair() {
   return {FileDescriptor(ends[0]), FileDescriptor(ends[1])};
 }
 
+json::object answer_request(const cli::ClusterDirectory& directory, const Account& account,
+                            const json::object& request) {
+  cli::request_origin() = cli::text_in(request, "origin");
+  unsigned status = 200;
+  json::value body;
+  try {
+    Access access(directory, account);
+    const std::string target = cli::text_in(request, "target");
+    const json::object arguments =
+        cli::parse_object(cli::text_in(request, "body")).value_or(json::object());
+    notice_boots_before(arguments);
+    if (target == kShutdownTarget) {
+      body = request_shutdown(access, arguments);
+    } else if (target == kStartTaskTarget) {
+      body = request_task_start(access, arguments);
+    } else {
+      body = access.ask(cli::text_in(request, "method"), target, arguments);
+    }
+  } catch (const cli::Failure& failure) {
+    status = http_status(failure.error.code);
+    body = json::object{{"error", cli::to_json(failure.error)}};
+  }
+  return {{"status", status}, {"body", json::serialize(body)}};
+}
+
 Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
            const Computer& computer, const std::array<int, 3>& standard)
     : directory_(std::move(directory)), account_(std::move(account)) {
@@ -65,7 +91,7 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
 }
 
 Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
-           const std::function<bool()>& has_time)
+           const std::function<bool()>& has_time, const std::string& program)
     : directory_(std::move(directory)), account_(std::move(account)) {
   {
     const FileDescriptor input(::open("/dev/null", O_RDONLY | O_CLOEXEC));
@@ -76,7 +102,7 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
     std::tie(errors_, errors) = connected_pair();
     std::tie(channel_, channel) = connected_pair();
     process_ = sandbox.start(account_, {directory_.names().node(1)},
-                             {"-NoProfile", "-NonInteractive", "-File", "/failsim/host/host.ps1"},
+                             {"-NoProfile", "-NonInteractive", "-File", "/failsim/host/" + program},
                              {input.get(), output.get(), errors.get(), channel.get()});
   }
   Job start = nobodys_job();
@@ -131,19 +157,16 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
       if (job.computer().is_gone()) job.cancel();
       next_look_ = Clock::now() + kBetweenLooks;
     }
-    const std::size_t end = unread_.find('\n');
-    if (end == std::string::npos) {
-      if (unread_.size() > kLongestLineBytes)
-        give_up("It sent the gateway a line that was too long.");
+    std::optional<json::object> message = take_message();
+    if (!message) {
       if (!read_more(job)) break;
       continue;
     }
-    std::optional<json::object> message = cli::parse_object(unread_.substr(0, end));
-    unread_.erase(0, end + 1);
-    if (!message) give_up("It sent the gateway a line that was not JSON.");
     if (message->contains("ask")) {
       // A script must not act between the end of its computer and the next periodic check.
-      job.computer().is_gone() ? job.cancel() : answer(cli::object_in(*message, "ask"));
+      job.computer().is_gone()
+          ? job.cancel()
+          : send(answer_request(directory_, account_, cli::object_in(*message, "ask")));
     } else if (message->contains("read")) {
       send(job.take_input());
     } else {
@@ -155,15 +178,54 @@ std::optional<json::object> Host::next(Job& job, Clock::time_point deadline) {
 
 // False at the end of the channel. While the client does not keep up, nothing is read.
 bool Host::read_more(Job& job) {
-  pollfd watched[] = {
-      {channel_.get(), POLLIN, 0}, {output_.get(), POLLIN, 0}, {errors_.get(), POLLIN, 0}};
-  const bool is_full = job.is_full();
-  ::poll(watched, is_full ? 0 : std::size(watched), static_cast<int>(kBetweenLooks.count()));
-  if (is_full) return true;
-  const std::optional<std::string> more = arrived(channel_);
+  if (job.is_full()) {
+    std::this_thread::sleep_for(kBetweenLooks);
+    return true;
+  }
+  const bool is_open = wait({}, kBetweenLooks);
   pass_on_output(job);
+  return is_open;
+}
+
+bool Host::wait(const std::vector<int>& others, std::chrono::milliseconds limit) {
+  std::vector<pollfd> watched = {
+      {channel_.get(), POLLIN, 0}, {output_.get(), POLLIN, 0}, {errors_.get(), POLLIN, 0}};
+  for (const int other : others) watched.push_back({other, POLLIN, 0});
+  ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
+  const std::optional<std::string> more = arrived(channel_);
   unread_ += more.value_or("");
   return more.has_value();
+}
+
+std::optional<json::object> Host::take_message() {
+  const std::size_t end = unread_.find('\n');
+  if (end == std::string::npos) {
+    if (unread_.size() > kLongestLineBytes)
+      give_up("It sent the gateway a line that was too long.");
+    return std::nullopt;
+  }
+  std::optional<json::object> message = cli::parse_object(unread_.substr(0, end));
+  unread_.erase(0, end + 1);
+  if (!message) give_up("It sent the gateway a line that was not JSON.");
+  return message;
+}
+
+std::string Host::take_output() {
+  std::string output;
+  for (FileDescriptor* const socket : {&output_, &errors_}) {
+    std::optional<std::string> text;
+    do {
+      text = arrived(*socket);
+      output += text.value_or("");
+    } while (text && !text->empty() && output.size() < kLongestLineBytes);
+    if (!text) *socket = FileDescriptor();
+  }
+  return output;
+}
+
+// If the process has ended, the caller sees the end of the channel.
+void Host::interrupt() {
+  ::send(output_.get(), "!", 1, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
 void Host::pass_on_output(Job& job) {
@@ -177,29 +239,6 @@ void Host::pass_on_output(Job& job) {
   };
   pass_on(output_, Job::Stream::kOut);
   pass_on(errors_, Job::Stream::kErr);
-}
-
-void Host::answer(const json::object& request) {
-  unsigned status = 200;
-  json::value body;
-  try {
-    Access access(directory_, account_);
-    const std::string target = cli::text_in(request, "target");
-    const json::object arguments =
-        cli::parse_object(cli::text_in(request, "body")).value_or(json::object());
-    notice_boots_before(arguments);
-    if (target == kShutdownTarget) {
-      body = request_shutdown(access, arguments);
-    } else if (target == kStartTaskTarget) {
-      body = request_task_start(access, arguments);
-    } else {
-      body = access.ask(cli::text_in(request, "method"), target, arguments);
-    }
-  } catch (const cli::Failure& failure) {
-    status = http_status(failure.error.code);
-    body = json::object{{"error", cli::to_json(failure.error)}};
-  }
-  send({{"status", status}, {"body", json::serialize(body)}});
 }
 
 void Host::send(const json::object& message) {

@@ -16,6 +16,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "tools/windows/gateway/access.h"
 #include "tools/windows/gateway/shell/job.h"
@@ -26,12 +27,17 @@ namespace failsim::remote {
 // Returns two connected sockets. A write to the first one gives up after some time.
 std::pair<FileDescriptor, FileDescriptor> connected_pair();
 
+// Serves the "ask" of a script, and returns the reply.
+json::object answer_request(const cli::ClusterDirectory& directory, const Account& account,
+                            const json::object& request);
+
 class Host {
  public:
-  // Starts tools/windows/powershell/host, and returns when it is ready for orders. While `has_time`
-  // returns true, it first runs a few commands, so that .NET has compiled their code.
+  // Starts a program of tools/windows/powershell/host, and returns when it is ready for orders.
+  // While `has_time` returns true, it first runs a few commands, so that .NET has compiled their
+  // code.
   Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
-       const std::function<bool()>& has_time);
+       const std::function<bool()>& has_time, const std::string& program = "host.ps1");
   // Starts a PowerShell that serves remoting on these standard input, output and error.
   Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account account,
        const Computer& computer, const std::array<int, 3>& standard);
@@ -44,6 +50,18 @@ class Host {
   // Called between jobs. Returns true if the process is running and within its resource limits.
   bool is_healthy();
 
+  // ---- For a caller that serves the channel itself ----
+  // Waits until the process has written or one of `others` is readable, and reads the channel.
+  // Returns false at its end.
+  bool wait(const std::vector<int>& others, std::chrono::milliseconds limit);
+  // These two return what has arrived, and do not wait.
+  std::optional<json::object> take_message();
+  std::string take_output();
+  void send(const json::object& message);
+  // Sends a byte past the channel, which script_host.ps1 expects once for each order.
+  void interrupt();
+  SandboxProcess& process() { return *process_; }
+
  private:
   using Clock = std::chrono::steady_clock;
 
@@ -51,8 +69,6 @@ class Host {
   std::optional<json::object> next(Job& job, Clock::time_point deadline);
   bool read_more(Job& job);
   void pass_on_output(Job& job);
-  void answer(const json::object& request);
-  void send(const json::object& message);
   void finish(Job& job, const json::object& message);
 
   const cli::ClusterDirectory directory_;

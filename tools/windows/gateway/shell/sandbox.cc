@@ -28,7 +28,6 @@ namespace {
 namespace fs = std::filesystem;
 using Words = std::vector<std::string>;
 
-constexpr std::uint64_t kDiskBytes = 256 * kMebibyte;
 constexpr std::size_t kMostProcesses = 32;
 constexpr std::uint64_t kSmallestHeapBytes = 512 * kMebibyte;
 // Between two checks, the kernel holds each process to the memory limit plus this much. .NET maps
@@ -78,7 +77,7 @@ Result<Words> powershell_mounts() {
   }
   return Error{Code::kNotFound, "Scripts need PowerShell 7, and it is not installed.",
                "Install it, for example by 'dotnet tool install --global PowerShell', and start "
-               "the cluster again."};
+               "failsim again."};
 }
 
 Words system_mounts() {
@@ -143,7 +142,8 @@ bool unshare_mounts() {
 bool mount_disk(const fs::path& folder, const Account& account) {
   const fs::path place = folder / account.user;
   cli::make_directories(place);
-  const std::string options = "mode=700,nr_inodes=20000,size=" + std::to_string(kDiskBytes);
+  const std::string options =
+      "mode=700,nr_inodes=" + std::to_string(kDiskFiles) + ",size=" + std::to_string(kDiskBytes);
   if (::mount("tmpfs", place.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) != 0) {
     return false;
   }
@@ -237,7 +237,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
   if (!bubblewrap) {
     return Error{Code::kNotFound, "Scripts need bubblewrap, and it is not installed.",
-                 "Install it by 'apt install bubblewrap', and start the cluster again."};
+                 "Install it by 'apt install bubblewrap', and start failsim again."};
   }
   Sandbox sandbox;
   sandbox.folder_ = remote_folder(directory);
@@ -259,6 +259,14 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
     append(words, more);
   }
   return sandbox;
+}
+
+void Sandbox::add_mount(const fs::path& outside, const std::string& inside) {
+  append(command_, {"--ro-bind", outside, inside});
+}
+
+void Sandbox::set_variable(const std::string& name, const std::string& value) {
+  append(command_, {"--setenv", name, name == "LD_PRELOAD" ? value + ":" + kPreloaded : value});
 }
 
 std::optional<Error> Sandbox::try_start(const Account& account) const {
@@ -286,7 +294,7 @@ std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Com
     append(words, {"--setenv", name, value});
   append(words,
          {"--setenv", "USERNAME", account.user, "--ro-bind", place / "passwd", "/etc/passwd"});
-  append(words, {"--bind", place / "disk", kSandboxDisk, "--chdir", kSandboxDisk});
+  append(words, {"--bind", disk_of(account), kSandboxDisk, "--chdir", kSandboxDisk});
   append(words, {"--remount-ro", "/dev", "--remount-ro", "/", "/powershell/pwsh"});
   append(words, arguments);
   std::vector<char*> pointers(words.size() + 1);

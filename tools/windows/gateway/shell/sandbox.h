@@ -13,11 +13,16 @@
 #include <sys/types.h>
 
 #include "cluster/base/error.h"
+#include "cluster/base/units.h"
 #include "storage/posix_file.h"
 #include "tools/windows/gateway/accounts.h"
 #include "tools/windows/gateway/computer.h"
 
 namespace failsim::remote {
+
+// These limit the disk of an account.
+inline constexpr std::uint64_t kDiskBytes = 256 * kMebibyte;
+inline constexpr std::uint64_t kDiskFiles = 20000;
 
 // A running sandbox. It ends with this object, or with the thread that has started it.
 class SandboxProcess {
@@ -49,6 +54,12 @@ class Sandbox {
   // `memory_limit` applies to one PowerShell process with its children.
   static Result<Sandbox> prepare(const cli::ClusterDirectory& directory,
                                  const std::vector<Account>& accounts, std::uint64_t memory_limit);
+
+  // These apply to the processes that start afterwards. The mount is read-only, and a value of
+  // LD_PRELOAD is added to the sandbox's own.
+  void add_mount(const cli::fs::path& outside, const std::string& inside);
+  void set_variable(const std::string& name, const std::string& value);
+  cli::fs::path disk_of(const Account& account) const { return folder_ / account.user / "disk"; }
 
   // Starts PowerShell once. If that fails, the error gives the reason and says what to do.
   std::optional<Error> try_start(const Account& account) const;

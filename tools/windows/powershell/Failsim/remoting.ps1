@@ -9,7 +9,8 @@ function New-NodeSession([object] $Node, [string] $Name) {
     $session, $scope = [Failsim.Session]::new(), [psmoduleinfo]::new($true)
     $scope.PrivateData = Get-Boot $Node
     $Scopes.Add($session, $scope)
-    $members = [ordered] @{ ComputerName = $Node.Name; Name = $Name; State = 'Opened' }
+    $computer = (Test-Manager $Node) ? $env:FAILSIM_MANAGER : $Node.Name
+    $members = [ordered] @{ ComputerName = $computer; Name = $Name; State = 'Opened' }
     Add-Member -InputObject $session -NotePropertyMembers $members -PassThru
 }
 
@@ -123,7 +124,13 @@ function Copy-Block([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $Blo
         $colon = $text.IndexOf([char] ':', $use.Extent.StartOffset)
         $text = $text.Remove($colon, 1).Insert($colon, '_')
     }
-    $Scope.NewBoundScriptBlock([scriptblock]::Create($text))
+    if (-not $env:FAILSIM_SWEEP -or -not $Block.File) {
+        return $Scope.NewBoundScriptBlock([scriptblock]::Create($text))
+    }
+    # A sweep names the line of each request. The file has no folder, because $PSScriptRoot is empty on a remote node.
+    $text, $file = ("`n" * ($Block.StartPosition.StartLine - 1) + $text), [IO.Path]::GetFileName($Block.File)
+    $tree = [Management.Automation.Language.Parser]::ParseInput($text, $file, [ref] $null, [ref] $null)
+    $Scope.NewBoundScriptBlock($tree.GetScriptBlock())
 }
 
 # Gives the output of the block, and among it its errors.

@@ -2,7 +2,8 @@
 
 # Returns the properties of a class that has one instance on each node.
 function Get-HostFact([string] $Class) {
-    $body = @{ namespace = 'root/cimv2'; computer = $env:COMPUTERNAME; query = "SELECT * FROM $Class" }
+    $computer = (Test-Manager .) ? (Get-StandInRow).name : $env:COMPUTERNAME
+    $body = @{ namespace = 'root/cimv2'; computer = $computer; query = "SELECT * FROM $Class" }
     (Invoke-Api (Get-Connection) POST wmi, query $body).instances[0].properties
 }
 

@@ -55,24 +55,50 @@ class JobConsole : PSHostUserInterface {
     [Collections.Concurrent.ConcurrentQueue[string[]]] $Records =
         [Collections.Concurrent.ConcurrentQueue[string[]]]::new()
     [bool] $IsClixml
+    [bool] $AsksSweep  # Prompts get their answers from --answer, and not from standard input.
     [Threading.ManualResetEventSlim] $InputArrived  # It is null with -NonInteractive.
     hidden [JobScreen] $Screen = [JobScreen]::new()
+    # A sweep gets the first errors and warnings, and the text that a prompt without words refers to.
+    [Collections.Generic.List[string]] $Errors = @()
+    [Collections.Generic.List[string]] $Warnings = @()
+    hidden [string] $LastText
+    hidden [bool] $IsAttached
 
     JobConsole() { $this.Screen.Console = $this }
 
+    # Begins a job whose output and errors go straight to the writer.
+    hidden [void] Attach([IO.TextWriter] $terminal) {
+        $this.Out.Writer = $this.Err.Writer = $terminal
+        $this.IsAttached, $this.LastText, $this.Errors, $this.Warnings = $true, '', @(), @()
+    }
+
+    hidden [void] Note([Collections.Generic.List[string]] $messages, [string] $text) {
+        if ($this.IsAttached -and $messages.Count -lt 100) { $messages.Add([regex]::Match($text, '\S.{0,500}').Value) }
+    }
+
     [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
-    [void] Write([string] $text) { $this.Out.Writer.Write($text) }
-    [void] Write([ConsoleColor] $front, [ConsoleColor] $back, [string] $text) { $this.Out.Writer.Write($text) }
-    [void] WriteLine([string] $text) { $this.Out.Writer.WriteLine($text) }
-    [void] WriteErrorLine([string] $text) { $this.Records.Enqueue(('Error', "$text`n")) }
-    [void] WriteWarningLine([string] $text) { $this.Remark('Warning', $text) }
+    [void] Write([string] $text) {
+        $this.Out.Writer.Write($text)
+        if ($text.Trim()) { $this.LastText = $text }
+    }
+    [void] Write([ConsoleColor] $front, [ConsoleColor] $back, [string] $text) { $this.Write($text) }
+    [void] WriteLine([string] $text) { $this.Write("$text`n") }
+    [void] WriteErrorLine([string] $text) {
+        # An error arrives line by line, and its position and category are not messages.
+        if ($text -notmatch '^\s*(\+ |At .*char:\d+$|$)') { $this.Note($this.Errors, $text) }
+        if ($this.IsAttached) { $this.WriteLine($text) } else { $this.Records.Enqueue(('Error', "$text`n")) }
+    }
+    [void] WriteWarningLine([string] $text) {
+        $this.Note($this.Warnings, $text)
+        $this.Remark('Warning', $text)
+    }
     [void] WriteVerboseLine([string] $text) { $this.Remark('Verbose', $text) }
     [void] WriteDebugLine([string] $text) { $this.Remark('Debug', $text) }
     [void] WriteProgress([long] $source, [ProgressRecord] $record) { }
 
     hidden [void] Remark([string] $stream, [string] $text) {
         if ($this.IsClixml) { $this.Records.Enqueue(($stream, $text)) }
-        else { $this.Out.Writer.WriteLine("$($stream.ToUpperInvariant()): $text") }
+        else { $this.WriteLine("$($stream.ToUpperInvariant()): $text") }
     }
 
     static [Exception] Unanswered() {
@@ -82,11 +108,13 @@ class JobConsole : PSHostUserInterface {
     # A prompt is answered by a line of standard input. Many clients neither send nor end the input, so a prompt fails
     # unless the first input arrives soon.
     hidden [string] Ask([string] $prompt, [bool] $isSecret) {
-        if (-not $this.InputArrived -or -not $this.InputArrived.Wait(2000)) { throw [JobConsole]::Unanswered() }
+        if (-not $this.AsksSweep -and (-not $this.InputArrived -or -not $this.InputArrived.Wait(2000))) {
+            throw [JobConsole]::Unanswered()
+        }
         $this.Write($prompt)
-        $line = [Console]::In.ReadLine()
+        $line = $this.AsksSweep ? (windows\Request-Answer $this.LastText) : [Console]::In.ReadLine()
         if ($null -eq $line) { throw [JobConsole]::Unanswered() }
-        $this.WriteLine($isSecret ? '*' * $line.Length : $line)
+        $this.Out.Writer.WriteLine($isSecret ? '*' * $line.Length : $line)
         return $line
     }
     hidden [securestring] AskSecret([string] $prompt) {

@@ -7,7 +7,8 @@
 $DiskHeader = 'failsim virtual hard disk '
 $DiskList = "$HOME/disk-files.txt"
 $DiskState = @{ FreshUntil = 0L; IsChanged = $false }
-$FreshDisksMs = 2000
+$RetryDisksMs = 2000
+$FreshDisksMs = $env:FAILSIM_SWEEP ? [int]::MaxValue : $RetryDisksMs  # In a sweep, no other client changes a disk.
 $Everywhere = [IO.EnumerationOptions] @{
     RecurseSubdirectories = $true; MatchCasing = 'CaseInsensitive'; AttributesToSkip = 'ReparsePoint'
 }
@@ -17,17 +18,6 @@ function Read-DiskFile([string] $File) {
     if ($File -notmatch '\.a?vhdx?$' -or [IO.FileInfo]::new($File).get_Length() -gt 4KB) { return }
     $text = [IO.File]::ReadAllText($File)
     if ($text.StartsWith($DiskHeader, 'Ordinal')) { ConvertFrom-Answer $text.Substring($DiskHeader.Length) }
-}
-
-# Waits until no other job of the account has the file open.
-function Open-LockedFile([string] $Path) {
-    $deadline = [Environment]::TickCount64 + 60000
-    while ($true) {
-        try { return [IO.FileStream]::new($Path, 'OpenOrCreate', 'ReadWrite', 'None') }
-        catch [IO.IOException] { if ([Environment]::TickCount64 -gt $deadline) { throw } }
-        $global:Error.RemoveAt(0)
-        [Threading.Thread]::Sleep(20)
-    }
 }
 
 # The command line can give a disk a path that is invalid on Windows. Such a disk is not shown.
@@ -103,8 +93,10 @@ function Sync-DiskFile {
     $errors, $list = @($global:Error), (Open-LockedFile $DiskList)
     try { $refusals = @(Update-DiskFile $list) }
     catch [ApplicationException] {
-        $DiskState.FreshUntil = [Environment]::TickCount64 + $FreshDisksMs  # The refusal may have taken that long.
-        $refusals = @(if ($_.Exception.Data['Id'] -ne 'ClusterEndpointNotRegistered') { $_.Exception.Message })
+        $DiskState.FreshUntil = [Environment]::TickCount64 + $RetryDisksMs  # The refusal may have taken that long.
+        $isUnserved = $_.Exception.Data['Id'] -eq 'ClusterEndpointNotRegistered' -or
+            $_.Exception.Data['Code'] -eq 1726  # This is RPC_S_CALL_FAILED.
+        $refusals = @(if (-not $isUnserved) { $_.Exception.Message })
     }
     catch [IO.IOException] { $refusals = @("The files of the disks cannot be updated: $($_.Exception.Message)") }
     finally { $list.Dispose() }
@@ -132,7 +124,11 @@ Add-CommandHook { Update-StaleDiskFile } Test-Path, Get-Item, Get-ChildItem, Res
     gp
 Add-CommandHook { Update-StaleDiskFile; $DiskState.IsChanged = $true } Copy-Item, Move-Item, Remove-Item, Rename-Item,
     copy, cp, cpi, move, mv, mi, del, erase, rd, ri, rm, rmdir, ren, rni
-Add-CommandHook { if ($DiskState.IsChanged) { Sync-DiskFile }; $DiskState.FreshUntil = 0L } @(
+Add-CommandHook {
+    param([Management.Automation.CommandLookupEventArgs] $lookup)
+    if ($DiskState.IsChanged) { Sync-DiskFile }
+    if ($lookup.CommandName -ne 'Get-VM' -or -not $env:FAILSIM_SWEEP) { $DiskState.FreshUntil = 0L }
+} @(
     (Get-Module Hyper-V).ExportedFunctions.Keys -match 'VHD|HardDisk|-VM$|Snapshot|Storage'
     'Export-VMCheckpoint', 'Add-ClusterSharedVolume', 'Get-ClusterSharedVolume', 'New-Volume')
 

@@ -60,6 +60,7 @@ function Sync-VolumeFolder([hashtable] $Connection, [IO.FileStream] $List) {
 
 # Without a quorum, the links stay as they are.
 function Sync-DriveLink {
+    if (Test-Manager .) { return }
     $body = @{
         namespace = 'root/cimv2'; computer = $env:COMPUTERNAME
         query = "SELECT * FROM Win32_Volume WHERE FileSystem <> ''"

@@ -119,6 +119,7 @@ Add-Facade $core.GetType('System.Environment') -Overrides @{
 }
 Add-Facade ([ConsoleColor].Assembly.GetType('System.Console')) -Overrides @{
     OpenStandardInput = { [AppDomain]::CurrentDomain.GetData('Failsim.Stdin') }
+    ReadLine          = { $env:FAILSIM_SWEEP ? $Host.UI.ReadLine() : [Console]::In.ReadLine() ?? [NullString]::Value }
     ReadKey           = {
         $key = $Host.UI.RawUI.ReadKey()
         [ConsoleKeyInfo]::new(

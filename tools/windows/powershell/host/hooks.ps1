@@ -4,6 +4,8 @@ using namespace System.Management.Automation
 
 $Hooks = [Collections.Generic.Dictionary[string, scriptblock[]]]::new([StringComparer]::OrdinalIgnoreCase)
 $ExtendedTypes = [Collections.Generic.List[Runspaces.TypeData]]::new()
+# A job stands for Windows PowerShell, so it meets this requirement.
+$DesktopRequirement = '(?m)^([ \t]*#requires .*-PSEdition[ \t''"]+)Desktop'
 
 # $Block gets the CommandLookupEventArgs each time that one of the commands is about to run. An extension such as .htm
 # stands for all such files.
@@ -40,6 +42,10 @@ function Set-ScriptFolder([ExternalScriptInfo] $Script) {
     if (-not $Script.get_Path().StartsWith("$HOME/", 'Ordinal')) { return }
     $folder = ConvertTo-WindowsPath ([IO.Path]::GetDirectoryName($Script.get_Path()))
     $null = $Script.ScriptContents  # This reads the file.
+    if ($Script.ScriptContents -match $DesktopRequirement) {
+        [ExternalScriptInfo].GetField('_scriptContents', [Reflection.BindingFlags] 'NonPublic, Instance').SetValue(
+            $Script, [string] ($Script.ScriptContents -replace $DesktopRequirement, '$1Core'))
+    }
     $field = [ExternalScriptInfo].GetField('_path', [Reflection.BindingFlags] 'NonPublic, Instance')
     $field.SetValue($Script, "$folder/$([IO.Path]::GetFileName($Script.get_Path()))")
 }

@@ -1,8 +1,9 @@
 # One job, as powershell.exe would run it:
-# { script | file, arguments | cmd; code_page, errors, environment, folder, is_interactive }.
+# { script | file, arguments | cmd; code_page, errors, environment, folder, is_interactive }. It is stopped if
+# its task `interruption` completes.
 using namespace System.Management.Automation.Language
 
-$SendEveryMs = 50
+$SendEveryMs = $env:FAILSIM_SWEEP ? -1 : 50  # In a sweep, a timeout would let virtual time pass.
 
 # A background job is another process, which gets only the drives. PowerShell runs the outer block to get the inner one.
 $MountDrives = {
@@ -109,6 +110,10 @@ function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader]
     $shell = New-Pipeline $Session.Runspace $Job ($lines.Count -gt 0) $outcome
     try {
         $running = $lines.Count ? $shell.BeginInvoke($lines) : $shell.BeginInvoke()
+        if ($Job['interruption']) {
+            $ends = $running.AsyncWaitHandle, ([IAsyncResult] $Job.interruption).AsyncWaitHandle
+            if ([Threading.WaitHandle]::WaitAny($ends)) { $shell.Stop() }
+        }
         while (-not $running.AsyncWaitHandle.WaitOne($SendEveryMs)) { & $Tick }
         $failure = $shell.InvocationStateInfo.Reason
     }
@@ -134,6 +139,7 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, 
     }
     $console, $progress, $variables = $Session.Host.Console, @{ HasBegun = $false }, $Session.Runspace.SessionStateProxy
     $console.IsClixml = $Job['errors'] -eq 'clixml' -and -not $Job.ContainsKey('cmd')
+    $console.AsksSweep = $env:FAILSIM_SWEEP -and $Job['is_interactive'] -ne $false -and $Stdin -isnot [IO.MemoryStream]
     $console.InputArrived = $Job['is_interactive'] -eq $false ? $null :
         $Stdin -is [IO.MemoryStream] ? [Threading.ManualResetEventSlim]::new($true) :
         [AppDomain]::CurrentDomain.GetData('Failsim.InputArrived')

@@ -10,34 +10,14 @@ $RegistryKinds = @{
 
 function Test-UserKey([string] $Path) { "$Path\" -like 'HKEY_CURRENT_USER\*' -or $Path -eq '\\HKEY_CURRENT_USER' }
 
-function Get-UserHiveFile { "$env:FAILSIM_DRIVE/Windows/System32/config/$env:COMPUTERNAME.json" }
-
-function Read-UserHive {
-    $file = Get-UserHiveFile
-    if ([IO.File]::Exists($file)) { ConvertFrom-Answer ([IO.File]::ReadAllText($file)) }
-}
-
 function Get-RegistryRecord([string] $Class, [string] $Key, [string] $Prefix) {
-    if (-not (Test-UserKey "$Key$Prefix")) { return Get-Record $env:COMPUTERNAME @PSBoundParameters }
-    @(Read-UserHive).Where({
-            $_.class -eq $Class -and ($Key ? $_.key -eq $Key : $_.key.StartsWith($Prefix, 'OrdinalIgnoreCase'))
-        })
+    if (Test-UserKey "$Key$Prefix") { Get-FileRecord $env:COMPUTERNAME @PSBoundParameters }
+    else { Get-Record $env:COMPUTERNAME @PSBoundParameters }
 }
 
-# Readers of the file take no lock, so it is replaced as a whole.
 function Submit-RegistryRecord([hashtable[]] $Changes) {
-    if (-not (Test-UserKey $Changes[0].key)) { return Submit-Record $env:COMPUTERNAME $Changes }
-    $file = Get-UserHiveFile
-    $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
-    $lock = Open-LockedFile "$file.lock"
-    try {
-        $records = [ordered] @{}
-        foreach ($one in @(Read-UserHive) + $Changes) { $records["$($one.class) $($one.key)"] = $one }
-        $kept = @($records.Values).Where({ -not $_['remove'] })
-        [IO.File]::WriteAllText("$file.new", (ConvertTo-Json $kept -Depth 4 -Compress))
-        [IO.File]::Move("$file.new", $file, $true)
-    }
-    finally { $lock.Dispose() }
+    if (Test-UserKey $Changes[0].key) { $null = Submit-FileRecord $env:COMPUTERNAME $Changes }
+    else { Submit-Record $env:COMPUTERNAME $Changes }
 }
 
 function Get-KeyId([string] $Path) { $Path -replace '(^|\\)([^\\]*)\z', '\\$2' }

@@ -53,6 +53,10 @@ function Clear-Runspace([runspace] $Runspace) {
         Microsoft.PowerShell.Core\Get-Job | Microsoft.PowerShell.Core\Remove-Job -Force
         # A parameter of the outer block would become a global variable that the next job can see.
         & { param([scriptblock] $stopTranscripts) . $stopTranscripts } @args
+        # These are the modules on the account's disk, such as Storage or one beside the script.
+        Microsoft.PowerShell.Core\Get-Module -All | Microsoft.PowerShell.Core\Where-Object Path -Like "$HOME/*" |
+            Microsoft.PowerShell.Core\Remove-Module -Force -ErrorAction Ignore
+        Microsoft.PowerShell.Utility\Get-Event | Microsoft.PowerShell.Utility\Remove-Event
         $Error.Clear()
         $ExecutionContext.SessionState.Path.LocationStack($null).Count
         $ExecutionContext.SessionState.Drive.GetAll().get_Root()

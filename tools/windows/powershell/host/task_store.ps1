@@ -98,7 +98,7 @@ function Start-Task([string] $Name) {
         throw (New-Refusal SCHED_E_TASK_DISABLED InvalidOperation "The task '$Name' is disabled.")
     }
     # The operator's code must not run in a sandbox of the Administrator, so the gateway runs it in another one.
-    if ($task.fields.Role -ne 'break' -and $env:USERNAME -ne 'operator') {
+    if (-not (Test-Manager .) -and $task.fields.Role -ne 'break' -and $env:USERNAME -ne 'operator') {
         $null = Invoke-Api (Get-GatewayConnection) POST start-task @{ computer = $computer; name = $task.key }
         while ((Get-TaskRun $Name)?.Result -eq $TaskIsRunning) { Start-Sleep -Milliseconds 100 }
         return

@@ -5,7 +5,7 @@ $ErrorActionPreference = 'Stop'
 Import-Module "$PSScriptRoot/../lib/core.psm1"
 foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
     'registry', 'own_keys', 'policy', 'tools', 'hooks', 'copying', 'archives', 'reg', 'disk_files', 'vm_files',
-    'drives', 'task_store', 'tasks', 'scheduled_jobs', 'powercfg', 'new_object', 'runspaces') {
+    'drives', 'task_store', 'tasks', 'scheduled_jobs', 'powercfg', 'new_object', 'runspaces', 'sweep') {
     . "$PSScriptRoot/$part.ps1"
 }
 
@@ -188,4 +188,5 @@ Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-
     *-ExecutionPolicy, Clear-Host, Complete-DiskFile, *-DmtfTime, *-ScheduledTask*, Start-Process, Invoke-Item,
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument,
     Test-RegistryKey, New-JobTrigger, New-ScheduledJobOption, Get-ScheduledJob, *Register-ScheduledJob,
-    Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive, Expand-Archive
+    Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive,
+    Expand-Archive, Initialize-SweepRun, Request-Answer

@@ -1,6 +1,8 @@
 # The socket to the gateway, which FAILSIM_CHANNEL names by its descriptor: one JSON object a line.
 # Threads and child processes share it. Whoever holds its mutex may write, and reads the answer.
 
+$ChannelWaitMs = $env:FAILSIM_SWEEP ? -1 : 100  # In a sweep, a timeout would let virtual time pass.
+
 function Get-Channel {
     $channel = [AppDomain]::CurrentDomain.GetData('Failsim.Channel')
     if ($channel) { return $channel }
@@ -9,11 +11,12 @@ function Get-Channel {
     if ($socket -notlike 'socket:*') { throw "FAILSIM_CHANNEL is $descriptor, which is not a socket." }
     $handle = [Microsoft.Win32.SafeHandles.SafeFileHandle]::new($descriptor, $false)
     $stream = [IO.FileStream]::new($handle, 'ReadWrite', 0)
+    $mutex = [object].Assembly.GetType('System.Threading.Mutex')  # host/mutex.ps1 takes this name.
     $channel = @{
         Descriptor = $descriptor
         Stream     = $stream
         Reader     = [IO.StreamReader]::new($stream, [Text.UTF8Encoding]::new($false), $false, 64KB)
-        Mutex      = [Threading.Mutex]::new($false, "failsim-channel-$($socket -replace '\D')")
+        Mutex      = $mutex::new($false, "failsim-channel-$($socket -replace '\D')")
     }
     [AppDomain]::CurrentDomain.SetData('Failsim.Channel', $channel)
     $channel
@@ -23,7 +26,7 @@ function Get-Channel {
 function Use-Channel([scriptblock] $Turn) {
     $channel = Get-Channel
     $isHeld = $false
-    try { while (-not $isHeld) { $isHeld = $channel.Mutex.WaitOne(100) } }
+    try { while (-not $isHeld) { $isHeld = $channel.Mutex.WaitOne($ChannelWaitMs) } }
     catch [Threading.AbandonedMutexException] {
         # Nobody knows whose the next answer is. The gateway sees the end, and starts another process.
         [Net.Sockets.Socket]::new([Net.Sockets.SafeSocketHandle]::new($channel.Descriptor, $false)).Shutdown('Both')
@@ -45,4 +48,11 @@ function Write-Message([hashtable] $Channel, [hashtable] $Message) {
 function Read-Message([hashtable] $Channel) {
     $line = $Channel.Reader.ReadLine()
     if ($line) { ConvertFrom-Json $line -AsHashtable -DateKind String }
+}
+
+# Sends a message, and returns the reply. A sweep that has ended the run stops the script instead.
+function Request-Reply([hashtable] $Question) {
+    $reply = Use-Channel { param([hashtable] $channel) Write-Message $channel $Question; Read-Message $channel }
+    if ($reply -and $reply['stop']) { throw [Management.Automation.PipelineStoppedException]::new() }
+    $reply
 }

@@ -18,6 +18,7 @@ function Invoke-Program([string[]] $Words) {
     }
     $start = [Diagnostics.ProcessStartInfo]::new($program[0].Source, [string[]] ('--output', 'json' + $Words))
     $start.RedirectStandardOutput = $start.RedirectStandardError = $true
+    if ($IsSwept) { $start.Environment['FAILSIM_ORIGIN'] = Get-RequestOrigin }
     $process = [Diagnostics.Process]::Start($start)
     try {
         $messages = $process.StandardError.ReadToEndAsync()
@@ -41,6 +42,11 @@ function New-HttpClient([string] $Certificate) {
     }
     $http = [Net.Http.HttpClient]::new($handler)
     $http.Timeout = [timespan]::FromSeconds(10)
+    # In a sweep's virtual time, the cluster applies the limit.
+    if ($env:FAILSIM_CLOCK) {
+        $http.DefaultRequestHeaders.Add('Failsim-Time-Limit', "$([long] $http.Timeout.TotalNanoseconds)")
+        $http.Timeout = [Threading.Timeout]::InfiniteTimeSpan
+    }
     $http
 }
 
@@ -57,6 +63,7 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         Model     = $null               # of Get-ModelProperty
         VmObjects = @{}                 # GUID -> a weak table of the objects of that VM
         Starts    = $null               # of Read-StartTime
+        Compiled  = @{}                 # New-Member keeps here what does not depend on the cluster's state.
     }
 }
 
@@ -92,10 +99,16 @@ function Get-RemoteConnection {
 }
 
 function Get-GatewayConnection {
-    if ($Connections.ContainsKey('gateway')) { return $Connections['gateway'] }
-    $connection = New-Connection
-    $connection.Name = (Read-Computer $connection).cluster
-    ($Connections['gateway'] = $connection)
+    $connection = ($Connections['gateway'] ??= New-Connection)
+    if (-not $connection.Name) { $connection.Name = (Read-Computer $connection).cluster }
+    $connection
+}
+
+# Afterwards, the cmdlets send the same requests to the cluster as in a new process.
+function Reset-GatewayConnection {
+    $old, $new = $Connections['gateway'], (New-Connection)
+    if ($old) { $new.Model, $new.Compiled = $old.Model, $old.Compiled }
+    $Connections['gateway'] = $new
 }
 
 # Returns false between Remove-Cluster and New-Cluster. It also reads the name that the cluster has now.
@@ -170,7 +183,7 @@ function Get-ShortName([string] $Name) {
 # For the value of -Cluster, where a node stands for its cluster. What was read before is forgotten.
 function Get-Connection([string] $Cluster) {
     $Cluster = Get-ShortName $Cluster
-    if ($Cluster -match '^(\.|localhost|node-\d+)$') { $Cluster = '' }
+    if ($Cluster -match '^(\.|localhost|node-\d+)$' -or ($Cluster -and (Test-Manager $Cluster))) { $Cluster = '' }
     if ($env:FAILSIM_CHANNEL -or $env:FAILSIM_ADDRESS) {
         $connection = $env:FAILSIM_CHANNEL ? (Get-GatewayConnection) : (Get-RemoteConnection)
         if ($Cluster -and -not (Test-ClusterName $connection $Cluster -AsLastSeen) -and

@@ -8,7 +8,8 @@ Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility" -Global
 
 foreach ($part in 'types', 'asked', 'errors', 'commands', 'channel', 'connection', 'requests', 'properties',
     'configuration', 'model', 'objects', 'paths', 'hardware', 'virtual_disks', 'switch_extensions', 'kinds', 'parts',
-    'views', 'release', 'targets', 'nodes', 'power', 'events', 'records', 'vm_groups', 'windows_errors') {
+    'views', 'release', 'targets', 'nodes', 'power', 'events', 'records', 'vm_groups', 'windows_errors', 'origin',
+    'manager', 'file_records') {
     . "$PSScriptRoot/$part.ps1"
 }
 

@@ -5,11 +5,17 @@ function Set-ComputerName([string] $Name) {
     $env:COMPUTERNAME = $env:ComputerName = $env:Computername = $env:computername = $Name
 }
 
-# The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
-function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
+# Returns the short name or the address in a value of -ComputerName or a session.
+function Get-ComputerWord([psobject] $Computer) {
     $name = $Computer -and $Computer.PSObject.Properties['ComputerName'] ? $Computer.ComputerName : "$Computer"
     $name = Get-ShortName $name
     if ($name -in '.', 'localhost', '127.0.0.1') { $name = $env:COMPUTERNAME }
+    $name
+}
+
+# The name of the node that a value of -ComputerName or a session means. The cluster's is its leader's.
+function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
+    $name = Get-ComputerWord $Computer
     if ($name -match '^[\d.]+$') {
         foreach ($row in (Get-ComputerTable $Connection).get_Values()) {
             if ($row.node.address -eq $name) { return $row.name }
@@ -64,6 +70,7 @@ function Invoke-UnlessUnserved([scriptblock] $Request) {
 function Find-ComputerRow([hashtable] $Connection, [psobject] $Computer) {
     $name, $table = (Resolve-ComputerName $Connection $Computer), (Get-ComputerTable $Connection)
     if ($table.Contains($name)) { return $table[$name] }
+    if (Test-Manager $name) { return Get-StandInRow }
     foreach ($row in $table.get_Values()) {
         if ((& $Kinds.ClusterNode.Alias $row).Where({ $name -like $_ })) { return $row }
     }
@@ -77,6 +84,7 @@ function Get-SilenceCause([hashtable] $Row) {
 
 function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
     $connection = Get-ConnectionOf $Computer
+    if (Test-Manager $Computer) { return Get-StandIn }
     $row = Find-ComputerRow $connection $Computer
     if (-not $row) {
         $name = Resolve-ComputerName $connection $Computer
@@ -92,6 +100,9 @@ function Find-Computer([psobject] $Computer, [switch] $EvenDown) {
 # Returns { Name, Address, Answers, Ports } for the name or the address of a node or of the cluster. No other name
 # resolves. The ports are those of RPC, SMB, Remote Desktop, WinRM, live migration and the Cluster service.
 function Find-Host([psobject] $Computer) {
+    if (Test-Manager $Computer) {
+        return @{ Name = $env:FAILSIM_MANAGER; Address = '127.0.0.1'; Answers = $true; Ports = 135, 445, 5985 }
+    }
     $connection = Get-ConnectionOf $Computer
     $table = Invoke-UnlessUnserved { Get-ComputerTable $connection }
     if (-not $table) { return }

@@ -26,6 +26,13 @@ function Add-Kind([string] $Namespace, [string] $Name, [string] $Noun, [scriptbl
 
 # The properties that every object of a kind gets; those of $Key tell which the cluster has.
 function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) {
+    $owner = $Kinds[$KindName].Owner
+    $table = $owner -and $Key ? (Get-PropertyTable $Connection ($owner -f $Key)) : @{}
+    ($Connection.Compiled["$KindName $($table.get_Keys())"] ??= @(Build-Member $Connection $KindName $table))
+}
+
+# $Table has the stored properties of an object of the kind.
+function Build-Member([hashtable] $Connection, [string] $KindName, [Collections.IDictionary] $Table) {
     $kind, $module = $Kinds[$KindName], $ExecutionContext.SessionState.Module
     foreach ($name in $kind.Members.Keys) { [psscriptproperty]::new($name, $kind.Members[$name]) }
     $taken = @('Name') + @($kind.Members.Keys) + @($kind.Guids.Keys)
@@ -37,10 +44,8 @@ function New-Member([hashtable] $Connection, [string] $KindName, [string] $Key) 
         [psscriptproperty]::new($member.Key, $getter, $setter)
     }
     foreach ($name in $kind['Aliases']?.Keys) { [psaliasproperty]::new($name, $kind.Aliases[$name]) }
-    if (-not $kind.Owner -or -not $Key) { return }
-    $table = Get-PropertyTable $Connection ($kind.Owner -f $Key)
-    foreach ($name in $table.Keys) {
-        if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $table[$name]['private_name']) {
+    foreach ($name in $Table.Keys) {
+        if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $Table[$name]['private_name']) {
             continue
         }
         $getter = Format-WindowsGetter $Connection "$KindName.$name" "Get-Setting `$this '$name'"

@@ -8,6 +8,7 @@ function Invoke-PowerCommand([hashtable] $Connection, [string[]] $Words) {
 }
 
 function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name, [string[]] $Options = @()) {
+    if (Test-Manager $Name) { throw (New-ManagerRefusal) }
     $words = 'node', $Verb + $Options + '--', $Name
     # A fault sweep counts the commands that a node runs. It sees a shutdown that does not wait by its announcement.
     $isForNode = $Verb -in 'add', 'evict' -or ($Verb -in 'start', 'stop' -and -not $Connection.Http -and

@@ -8,6 +8,7 @@ function Get-RecordConnection([object] $Node) { (Get-Origin $Node)?.Connection ?
 # Returns { key, revision, fields } for each record.
 function Get-Record([object] $Node, [string] $Class, [string] $Key, [string] $Prefix) {
     if (-not $Key -and $PSBoundParameters.ContainsKey('Key')) { return }
+    if (Test-Manager $Node) { return Get-FileRecord $env:FAILSIM_MANAGER $Class $Key $Prefix }
     $query = $Key ? @{ key = $Key } : $Prefix ? @{ prefix = $Prefix } : @{}
     Invoke-Api (Get-RecordConnection $Node) GET computers, "$Node", records, $Class -Query $query
 }
@@ -29,7 +30,8 @@ function Get-RecordName([object] $Node, [string] $Class, [string] $Prefix) {
 # Makes all of the changes or none. Each is { class, key, revision, fields or remove }. -PassThru returns the records.
 function Submit-Record([object] $Node, [hashtable[]] $Changes, [switch] $PassThru) {
     if (-not $Changes) { return }
-    $answer = Invoke-Api (Get-RecordConnection $Node) POST computers, "$Node", records @{ changes = $Changes }
+    $answer = (Test-Manager $Node) ? @{ records = Submit-FileRecord $env:FAILSIM_MANAGER $Changes } :
+        (Invoke-Api (Get-RecordConnection $Node) POST computers, "$Node", records @{ changes = $Changes })
     if ($PassThru) { $answer.records }
 }
 

@@ -19,10 +19,11 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     $request = [Net.Http.HttpRequestMessage]::new($Method, [uri]::new($Url, [ref] $Verbatim))
     $request.Headers.Add('Authorization', "Bearer $($Connection.Token)")
     if ($Method -ne 'GET') { $request.Headers.Add('Request-Id', $Id) }
+    if ($IsSwept -and ($origin = Get-RequestOrigin)) { $request.Headers.Add('Request-Origin', $origin) }
     if ($Body.Count) { $request.Content = [Net.Http.StringContent]::new((ConvertTo-Json $Body -Compress -Depth 4)) }
     $sending = $Connection.Http.SendAsync($request)
     $null = [Threading.Tasks.Task]::WaitAny($sending)
-    if ($sending.IsCompletedSuccessfully) {
+    if ($sending.IsCompletedSuccessfully -and $sending.Result.StatusCode -ne 'RequestTimeout') {
         $text = $sending.Result.Content.ReadAsStringAsync().Result
         if ($text.StartsWith('{"error":{')) { return @{ Error = (ConvertFrom-Answer $text).error } }
         if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') {
@@ -47,7 +48,8 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
 # Asks once: the gateway goes from node to node, and gives the request its id.
 function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body, [switch] $MayBeMissing) {
     $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress -Depth 4) : '' }
-    $answer = Use-Channel { param([hashtable] $channel) Write-Message $channel @{ ask = $ask }; Read-Message $channel }
+    if ($IsSwept) { $ask.origin = Get-RequestOrigin }
+    $answer = Request-Reply @{ ask = $ask }
     if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
     if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
     $problem = (ConvertFrom-Answer $answer.body).error
@@ -94,8 +96,9 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
     [Nullable[int]] $Seconds) {
     $number = (Invoke-Api $Connection $Method $Path $Body).task
     $deadline = [Environment]::TickCount64 + 1000L * ($Seconds ?? [int]::MaxValue)
+    $wait, $longestWait = 500L, (-not $IsSwept ? 1000L : $Connection.Http ? 5000L : 30000L)
     while ($number -and ($left = $deadline - [Environment]::TickCount64) -gt 0) {
-        $wait = [math]::Min($left, 1000L)
+        $wait = [math]::Min($left, [math]::Min(2 * $wait, $longestWait))
         $task = Invoke-Api $Connection GET tasks, $number -Query @{ wait_ms = $wait }
         # The wait counts in full, even if a virtual cluster has skipped it.
         $deadline = [math]::Min($deadline, [Environment]::TickCount64 + $left - $wait)
@@ -114,11 +117,11 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
 # For what follows an order and has no task.
 function Wait-Outcome([string] $Lack, [scriptblock] $IsReached, [Nullable[timespan]] $Timeout) {
     $deadline = [Environment]::TickCount64 + (${Timeout}?.TotalMilliseconds ?? $PatienceMs)
-    while (-not (& $IsReached)) {
+    for ($pause = 100; -not (& $IsReached); $pause = [math]::Min($pause + 50, 2000)) {
         if ([Environment]::TickCount64 -gt $deadline) {
             throw (New-Refusal ERROR_TIMEOUT OperationTimeout "The request was accepted, but $Lack yet.")
         }
-        Start-Sleep -Milliseconds 100
+        Start-Sleep -Milliseconds $pause
     }
 }
 

@@ -35,6 +35,7 @@ function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $O
 }
 
 function New-MissingRefusal([string] $Kind, [string] $Name) {
+    if ($Kind -eq 'ClusterNode' -and (Test-Manager $Name)) { return New-ManagerRefusal }
     $noun = $Kinds[$Kind].Noun
     if ($Types[$Kind].Namespace -eq $HyperV) {
         return New-Refusal InvalidParameter InvalidArgument "Hyper-V was unable to find a $noun with name `"$Name`"."

@@ -1,0 +1,145 @@
+"""Runs scripts with --script. PowerShell takes seconds to start, so each script checks many things."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+CLUSTER = """failsim-cluster: 1
+name: LAB
+nodes: {HV01: {memory: 4GiB}, HV02: {memory: 4GiB}, HV03: {memory: 4GiB}}
+vms: {web: {owner: HV02, memory: 32MiB}}
+"""
+EXPECT = "function Expect([scriptblock] $Fact) { if (-not (& $Fact)) { throw \"This is false: $Fact\" } }"
+
+
+class ScriptTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(" [a b]")))
+        (self.folder / "cluster.yaml").write_text(CLUSTER)
+        (self.folder / "expect.ps1").write_text(EXPECT)
+
+    def failsim(self, command, script, *options, encoding="utf-8", environment=None):
+        (self.folder / "My Script.ps1").write_text(script, encoding, newline="\r\n")
+        words = [shutil.which("failsim"), *command.split(), "--import", "cluster.yaml", "--script", "My Script.ps1"]
+        return subprocess.run(
+            [*words, *options], cwd=self.folder, env=environment, capture_output=True, text=True, check=False)
+
+    def result(self, command, script, *options, **more):
+        ended = self.failsim(command, script, "--output", "json", *options, **more)
+        self.assertNotIn('{"error":{', ended.stdout + ended.stderr)
+        return json.loads(ended.stdout)
+
+
+class Quick(ScriptTest):
+    def test_each_run_gets_a_fresh_windows(self):
+        (self.folder / "Own.psm1").write_text("$calls = 0; function Step-Own { (++$script:calls) }")
+        script = r"""#Requires -PSEdition Desktop -RunAsAdministrator -Modules Storage
+            param([string] $Site, [switch] $Force, [Parameter(Mandatory)] [int] $Count)
+            try { Suspend-ClusterNode HV01 -ErrorAction Stop | Out-Null } catch { $isRefused = $true }
+            . $PSScriptRoot\expect.ps1
+            Import-Module .\Own.psm1
+            Expect { "$Site $Force $Count $env:COMPUTERNAME" -ceq 'Büro $x True 3 MGMT01' }
+            Expect { "$((Get-Command sort, sleep).CommandType)" -eq 'Alias Alias' -and (Test-Path C:\) }
+            Expect { [Security.Principal.WindowsIdentity]::GetCurrent().IsAuthenticated }
+            $places = 'variable:global:left', 'env:LEFT', "$env:TEMP\left", 'left', 'HKLM:\SOFTWARE\Left'
+            Expect { $true -notin (Test-Path $places) -and (Step-Own) -eq 1 }
+            $null = New-Item $places -Value 1
+            if ($isRefused) { try { Read-Host 'Go on?' } finally { while ($true) { Start-Sleep 1 } } }
+            Resume-ClusterNode HV01 -ErrorAction Ignore | Out-Null
+            exit 0"""
+        cases = "--only", "1:refused", "--only", "2:refused"
+        arguments = "--answer", "Count=3", "--", "-Site", "Büro $x", "-Force"
+        asked, careless = self.result("fault sweep", script, *cases, *arguments, encoding="cp1252")["runs"]
+        self.assertEqual((asked["outcome"], asked["prompt"]), ("asked-operator", "Go on?"))
+        self.assertEqual((asked["fault_origin"]["line"], asked["fault_origin"]["cmdlet"]), (3, "Suspend-ClusterNode"))
+        self.assertEqual((careless["outcome"], careless["exit"]), ("false-success", 0))
+        self.assertFalse((self.folder / "left").exists())
+
+    def test_missing_powershell_is_reported_with_its_installation(self):
+        ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
+        self.assertIn("dotnet tool install --global PowerShell", ended.stderr)
+
+    def test_oversized_folder_is_refused(self):
+        with open(self.folder / "server.iso", "wb") as image:
+            image.truncate(1 << 32)
+        ended = self.failsim("run", "1")
+        self.assertEqual(ended.returncode, 64)
+        self.assertIn("more than 64 MiB", ended.stderr)
+
+
+class Deep(ScriptTest):
+    def test_prompts_of_all_kinds_on_real_processes(self):
+        script = r""". .\expect.ps1
+            Expect { (Read-Host Name) -eq 'first' -and [Console]::ReadLine() -eq 'y' }
+            Expect { (Get-Credential).GetNetworkCredential().Password -eq 'geheim ü' }
+            Expect { $Host.UI.PromptForChoice('Title', 'Sure?', ('&No', '&Yes'), 0) -eq 1 }
+            Expect { $Host.UI.RawUI.ReadKey().Character -eq 'y' -and [Console]::ReadKey().Key -eq 'Y' }
+            Expect { (powershell.exe -Command Read-Host) -contains 'y' }
+            Pause; cmd /c pause
+            Expect { (Suspend-ClusterNode HV01 -Confirm).State -eq 'Paused' }
+            exit 7"""
+        answers = "--answer", "first", "--answer", "y", "--answer", "password=geheim ü"
+        ended = self.failsim("run", script, "--on", "processes", *answers, encoding="utf-16")
+        self.assertEqual(ended.returncode, 7, ended.stdout + ended.stderr)
+
+    def test_management_computer_is_no_node(self):
+        script = r""". .\expect.ps1
+            Expect { (Restart-Computer 2>&1) -match '--run-on' -and (Get-VM 2>&1) -match '--run-on' }
+            $ErrorActionPreference = 'Stop'
+            Restart-Computer HV01; Start-Sleep 60
+            New-EventLog Application Patch; Write-EventLog Application Patch 1 -Message Begun
+            Expect { (Get-EventLog Application -Source Patch).Message -eq 'Begun' }
+            Expect { (Get-CimInstance Win32_OperatingSystem).Caption -match 'Windows' -and (Get-Service ClusSvc) }
+            Expect { (Invoke-Command HV02 { Get-VM }).Name -eq 'web' }
+            Expect { (Start-Job { Start-Sleep 600; (Get-ClusterNode HV01).State } | Receive-Job -Wait) -match 'Up' }
+            exit 7"""
+        ended = self.failsim("run", script, encoding="utf-8-sig")
+        self.assertEqual(ended.returncode, 7, ended.stdout + ended.stderr)
+
+    def test_restart_of_its_node_ends_the_script(self):
+        script = "try { $env:COMPUTERNAME; Restart-Computer -Force; Start-Sleep 3600 } finally { 'survived' }"
+        run = self.result("run", script, "--run-on", "hv03")
+        self.assertEqual((run["output"].strip(), run["exit"]), ("HV03", None))
+        self.assertLess(run["duration_ms"], 60_000)
+
+    def test_interrupted_script_keeps_its_files_and_runs_no_finally_block(self):
+        script = """if (Test-Path paused) { Resume-ClusterNode HV01 -ErrorAction Stop; exit }
+            if ((Get-ClusterNode HV01).State -ne 'Up') { exit }
+            try { New-Item paused; Suspend-ClusterNode HV01 } finally { Remove-Item paused; Resume-ClusterNode HV01 }"""
+        (run,) = self.result("fault sweep", script, "--only", "1:interrupt")["runs"]
+        self.assertEqual(run["outcome"], "done", run)
+
+    def test_two_copies_share_files_and_mutexes(self):
+        script = r"""$mutex = New-Object Threading.Mutex $false, 'Global\Patch'
+            if ($mutex.WaitOne(0)) {
+                [IO.File]::WriteAllText('C:\owner', ''); Suspend-ClusterNode HV01; sleep 60; Resume-ClusterNode HV01
+            }
+            elseif (Test-Path C:\owner) { Read-Host 'Another copy runs' }"""
+        (run,) = self.result("fault sweep", script, "--only", "start:twice")["runs"]
+        self.assertEqual(run["verdict"], "pass", run)
+        (page,) = self.folder.glob("runs/*/run-1.html")
+        self.assertIn("Another copy runs: ", page.read_text())
+
+    def test_hashtables_and_random_numbers_repeat_in_another_process(self):
+        script = "$table = @{}; 1..20 | ForEach-Object { $table[\"n$_\"] = 1 }; $table.Keys; Get-Random"
+        self.assertEqual(self.result("run", script)["output"], self.result("run", script)["output"])
+
+    def test_limits_stop_one_run_and_the_sweep_continues(self):
+        script = """$ErrorActionPreference = 'Stop'
+            try { Suspend-ClusterNode HV01 } catch { while ($true) { [Console]::Write('x' * 1MB) } }
+            try { Resume-ClusterNode HV01 } catch {
+                $marshal = [Runtime.InteropServices.Marshal]
+                while ($true) { $marshal::Copy([byte[]]::new(10MB), 0, $marshal::AllocHGlobal(10MB), 10MB) }
+            }
+            try { Add-ClusterGroup g } catch { while ($true) { } }"""
+        runs = self.result("fault sweep", script, "--kinds", "refused", "--sandbox-memory", "600MiB")["runs"]
+        self.assertEqual([run["outcome"] for run in runs], ["hang"] * 3)
+        for cause in "16 MiB of output", "600 MiB of memory", "without a request or a sleep":
+            self.assertIn(cause, str(runs))
+
+
+if __name__ == "__main__":
+    unittest.main()

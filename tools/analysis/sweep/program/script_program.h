@@ -1,0 +1,20 @@
+// The program of `--script`: a PowerShell file that runs in the gateway's sandbox.
+#pragma once
+
+#include <memory>
+
+#include "tools/analysis/sweep/options.h"
+#include "tools/analysis/sweep/program/program.h"
+
+namespace failsim::cli::sweep {
+
+// Throws a Failure if the file, its folder, PowerShell or the sandbox cannot be used. It needs no
+// cluster.
+void check_script(const Options& options);
+
+// The calling thread must live as long as the result. The script gets none of the variables of
+// ProgramStart, because they describe this machine.
+std::unique_ptr<Program> make_script_program(const Options& options,
+                                             const ClusterDirectory& directory);
+
+}  // namespace failsim::cli::sweep

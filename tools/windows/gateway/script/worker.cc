@@ -1,0 +1,171 @@
+#include "tools/windows/gateway/script/worker.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tools/base/spawn.h"
+#include "tools/windows/gateway/script/script_folder.h"
+#include "tools/windows/gateway/script/script_run.h"
+
+namespace failsim::remote {
+namespace {
+
+using cli::JsonSocket;
+
+// Returns a name that no node has.
+std::string management_computer(const cli::ClusterDirectory& directory) {
+  for (int number = 1;; ++number) {
+    std::string name = (number < 10 ? "MGMT0" : "MGMT") + std::to_string(number);
+    if (!directory.member_named(name)) return name;
+  }
+}
+
+// Returns false if `work` has failed, and sends the error to the sweep then.
+bool report_failure(const JsonSocket& sweep, const std::function<void()>& work) {
+  cli::Failure failure;
+  try {
+    work();
+    return true;
+  } catch (const cli::Failure& thrown) {
+    failure = thrown;
+  } catch (const std::exception& exception) {
+    failure = cli::unexpected(exception.what());
+  }
+  sweep.send({{"error", cli::to_json(failure.error)}, {"status", failure.exit}});
+  return false;
+}
+
+// Each copy of the script has a process with one of these, and one warm PowerShell.
+class ScriptServer {
+ public:
+  explicit ScriptServer(json::object settings)
+      : settings_(std::move(settings)),
+        directory_(setting("directory")),
+        file_(setting("file")),
+        folder_(read_script_folder(file_.parent_path(), setting("reports"))) {
+    Result<Sandbox> prepared = Sandbox::prepare(directory_, {account_, account_of(Role::kOperate)},
+                                                settings_.at("memory").to_number<std::uint64_t>());
+    if (!prepared) cli::fail(prepared.error());
+    sandbox_ = prepared.take();
+    sandbox_.set_variable("FAILSIM_SWEEP", "1");
+    for (const auto& mount : settings_.at("mounts").as_object())
+      sandbox_.add_mount(cli::plain(mount.value()), mount.key());
+    for (const auto& variable : settings_.at("variables").as_object())
+      sandbox_.set_variable(variable.key(), cli::plain(variable.value()));
+  }
+
+  void check() const {
+    if (const auto error = sandbox_.try_start(account_)) cli::fail(*error);
+  }
+
+  [[noreturn]] void serve(JsonSocket& sweep, int copy) {
+    while (true) {
+      const json::object command = sweep.receive();
+      const bool is_done = report_failure(sweep, [&] {
+        if (command.contains("run")) run(sweep, copy);
+        if (!command.contains("prepare")) return;
+        if (copy == 1) restore_disk(command.at("keeps_files").as_bool());
+        start_host();
+        sweep.send({{"ready", command.at("prepare")}, {"pid", ::getpid()}});
+      });
+      if (!is_done) host_.reset();
+    }
+  }
+
+ private:
+  std::string setting(const char* name) const { return cli::plain(settings_.at(name)); }
+
+  FileTree read_disk() const {
+    return read_tree(sandbox_.disk_of(account_), {kDiskBytes, kDiskFiles});
+  }
+
+  void start_host() {
+    if (host_ && host_->is_healthy()) return;
+    host_.emplace(
+        sandbox_, directory_, account_, [] { return false; }, "script_host.ps1");
+  }
+
+  // Files that are kept are written again too, which ends the locks of the previous run.
+  void restore_disk(bool keeps_files) {
+    if (!fresh_disk_) {
+      start_host();  // It creates the folders of Windows.
+      fresh_disk_ = read_disk();
+      std::ranges::find(fresh_disk_->entries, "C", &FileTree::name)
+          ->entries.push_back(std::move(folder_));
+    }
+    if (keeps_files && !left_disk_) left_disk_ = read_disk();
+    write_tree(keeps_files ? *left_disk_ : *fresh_disk_, sandbox_.disk_of(account_));
+    if (!keeps_files) write_tree({}, sandbox_.disk_of(account_of(Role::kOperate)));
+    left_disk_.reset();
+  }
+
+  // Returns nothing if the computer is off.
+  std::optional<Computer> computer() const {
+    const std::string name = setting("run_on");
+    if (name.empty()) return Computer{management_computer(directory_)};
+    const auto node = directory_.member_named(name);
+    if (!node) {
+      cli::fail_usage(
+          "--run-on: the cluster has no node \"" + shortened(name) + "\".",
+          "Name a node such as " + directory_.names().node(directory_.nodes().front()) + ".");
+    }
+    return running_node(directory_, *node);
+  }
+
+  Job job_on(const Computer& computer, int copy) const {
+    const std::string folder = std::string("C:\\") + kScriptFolder;
+    Command command{Command::Kind::kFile, folder + "\\" + file_.filename().string()};
+    for (const json::value& word : settings_.at("arguments").as_array())
+      command.arguments.push_back(cli::plain(word));
+    json::object environment = {{"FAILSIM_SWEEP_COPY", std::to_string(copy)}};
+    if (!computer.process) environment["FAILSIM_MANAGER"] = computer.name;
+    return {command, {.computer = computer, .environment = environment, .folder = folder}};
+  }
+
+  void run(JsonSocket& sweep, int copy) {
+    const std::optional<Computer> running = computer();
+    if (!running) {
+      return sweep.send(
+          {{"stopped", static_cast<int>(cli::sweep::StopReason::kComputerOff)},
+           {"detail", "did not start, because its computer " + setting("run_on") + " is off"}});
+    }
+    ScriptRun run(directory_, sandbox_, *host_, sweep);
+    run.run(job_on(*running, copy));
+    if (!run.has_exited()) left_disk_ = read_disk();
+    sweep.send(run.end());
+    if (!run.recover()) host_.reset();
+  }
+
+  const json::object settings_;
+  const cli::ClusterDirectory directory_;
+  const cli::fs::path file_;
+  const Account account_ = account_of(Role::kBreak);
+  FileTree folder_;
+  Sandbox sandbox_;
+  std::optional<Host> host_;
+  std::optional<FileTree> fresh_disk_;
+  // This is the disk of a script that was stopped, before its `finally` blocks ran.
+  std::optional<FileTree> left_disk_;
+};
+
+}  // namespace
+
+void serve_script() {
+  JsonSocket first(cli::kInheritedListener);
+  JsonSocket second(STDIN_FILENO);
+  const bool is_done = report_failure(first, [&] {
+    const json::object settings = first.receive();
+    ScriptServer server(settings);
+    if (settings.at("tries_powershell").as_bool()) server.check();
+    first.send({});
+    fork_worker([&] { server.serve(first, 1); });
+    fork_worker([&] { server.serve(second, 2); });
+    ::wait(nullptr);
+  });
+  std::_Exit(is_done ? 0 : kExitFailed);
+}
+
+}  // namespace failsim::remote

@@ -1,0 +1,44 @@
+// This part of the preloaded library gives a sweep's PowerShell a fixed seed for hashing strings.
+// A hashtable then has the same order in every process, as in Windows PowerShell, so a replay
+// repeats a script that loops over one. .NET has no setting for this.
+#include <atomic>
+#include <cstdint>
+#include <cstdlib>
+#include <cstring>
+
+#include <dlfcn.h>
+
+namespace failsim::remote {
+namespace {
+
+using FillRandomly = void (*)(unsigned char* bytes, std::int32_t count);
+
+std::atomic<FillRandomly> fill_randomly;
+
+// The seed is the first request of its size. Later ones are for the names of files, for example.
+void fill_with_fixed_seed(unsigned char* bytes, std::int32_t count) {
+  static std::atomic_flag is_seeded;
+  if (count != sizeof(std::uint64_t) || is_seeded.test_and_set())
+    return fill_randomly.load()(bytes, count);
+  std::memset(bytes, 1, sizeof(std::uint64_t));
+}
+
+}  // namespace
+
+// .NET looks its native functions up in their own library, which bypasses a preloaded one.
+void* replace_dlsym(void* library, const char* name) __asm__("dlsym");
+
+void* replace_dlsym(void* library, const char* name) {
+  const auto original =
+      reinterpret_cast<decltype(&replace_dlsym)>(::dlvsym(RTLD_NEXT, "dlsym", "GLIBC_2.34"));
+  void* const found = original(library, name);
+  if (found == nullptr ||
+      std::strcmp(name, "SystemNative_GetNonCryptographicallySecureRandomBytes") != 0 ||
+      std::getenv("FAILSIM_SWEEP") == nullptr) {
+    return found;
+  }
+  fill_randomly = reinterpret_cast<FillRandomly>(found);
+  return reinterpret_cast<void*>(&fill_with_fixed_seed);
+}
+
+}  // namespace failsim::remote

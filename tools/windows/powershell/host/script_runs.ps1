@@ -1,0 +1,62 @@
+# Runs a sweep's script again and again. During a run, it never waits with a timeout, because that would let virtual
+# time pass.
+
+function Open-Output([IO.FileAccess] $Access) {
+    [IO.FileStream]::new([Microsoft.Win32.SafeHandles.SafeFileHandle]::new(1, $false), $Access, 0)
+}
+
+function Send-News([hashtable] $News) {
+    $null = Use-Channel { param([hashtable] $channel) Write-Message $channel $News }
+}
+
+# Returns false if the run has left something that only the end of this process removes.
+function Clear-Process([hashtable] $Session) {
+    foreach ($runspace in Get-Runspace) {
+        if ($runspace -in [runspace]::DefaultRunspace, $Session.Runspace) { continue }
+        if ($runspace.RunspaceAvailability -eq 'Busy') { return $false }
+        $runspace.Dispose()
+    }
+    # The sandbox has a first process of its own.
+    [Diagnostics.Process]::GetProcesses().Count -le 2 -and (Get-SharedState) -ceq $SharedState
+}
+
+# Returns a description of what the sessions of the process share, besides the disk.
+function Get-SharedState {
+    $accelerators = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators')
+    $data = [AppContext].GetField('s_dataStore', 'NonPublic, Static').GetValue($null)
+    @($accelerators::Get.get_Count(), [cultureinfo]::DefaultThreadCurrentCulture) +
+        @($data.get_Keys() -notlike 'Failsim.*') +
+        @([IO.Directory]::GetFileSystemEntries('/tmp') -notmatch '^/tmp/(\.dotnet|cache|config|data|CoreFx)') -join ' '
+}
+
+# Output is not buffered, so that each line gets its time.
+$writer = [IO.StreamWriter]::new((Open-Output Write), [Text.UTF8Encoding]::new($false))
+$writer.AutoFlush = $true
+$terminal, $interruptions = [IO.TextWriter]::Synchronized($writer), (Open-Output Read)
+$session = Open-Session
+$SharedState = Get-SharedState
+
+do {
+    $job = Use-Channel {
+        param([hashtable] $channel)
+        Write-Message $channel @{ ready = $true }
+        Read-Message $channel
+    }
+    if (-not $job) { break }
+    $Asked.Clear()
+    $console = $session.Host.Console
+    $console.Attach($terminal)
+    $job.interruption = $interruptions.ReadAsync([byte[]]::new(1), 0, 1)
+    [AppDomain]::CurrentDomain.SetData('Failsim.Interruption', $job.interruption)
+    $null = Invoke-InRunspace $session.Runspace 'windows\Initialize-SweepRun @args' $job.environment.FAILSIM_SWEEP_COPY
+    $code = Invoke-Job $session $job ([IO.Stream]::Null) { param([hashtable] $piece) $terminal.Write($piece.stderr) }
+    [Threading.Mutex]::CloseAll()
+    $missing = foreach ($one in Get-Asked) { if (-not $one.is_there) { "$($one.kind) $($one.name)" } }
+    Send-News @{
+        exit = $code; errors = $console.Errors; warnings = $console.Warnings; not_simulated = @($missing | Sort-Object)
+    }
+    $job.interruption.Wait()
+    if (Test-ForeignAssembly) { break }
+    $session = Reset-Session $session
+} while (Clear-Process $session)
+[Environment]::Exit(0)  # The threads that a script has left would keep the process alive.
