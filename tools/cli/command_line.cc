@@ -13,6 +13,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
+#include "tools/backend/client/http.h"
 #include "tools/cli/aliases.h"
 #include "tools/cli/command_groups.h"
 #include "tools/cli/exit_codes.h"
@@ -37,11 +38,29 @@ class ExamplesFirst : public CLI::Formatter {
     text += "\n" + make_usage(app, name) + make_positionals(app) + make_groups(app, mode) +
             make_subcommands(app, mode);
     if (app->get_parent() != nullptr) {
-      text += "\nGlobal options (--dir, --cluster, --output, --yes and others): failsim --help\n";
+      text += "\nGlobal options (--dir, --cluster, --output, --yes and others): failsim help all\n";
     }
     return folded(text, screen_of(STDOUT_FILENO).columns);
   }
 };
+
+constexpr const char* kProgramTitle = "failsim: a failover cluster you can break";
+constexpr const char* kFirstExamples =
+    "  failsim up --detach\n"
+    "  failsim vm create web --start\n"
+    "  failsim migrate web --fault 'kill target'\n";
+
+// Returns the help of the program, which fits on one screen.
+std::string overview() {
+  constexpr std::size_t kNameColumns = 10;
+  std::string text = std::string(kProgramTitle) + "\n\nExamples:\n" + kFirstExamples +
+                     "\nUsage: failsim [OPTIONS] COMMAND\n";
+  for (const auto& [name, summary] : everyday_commands()) {
+    text.append("  ").append(name).append(kNameColumns - name.size(), ' ');
+    text.append(summary).append("\n");
+  }
+  return text + "\nEvery command has --help. All commands and options: failsim help all\n";
+}
 
 // "-n,--nodes" is known as "--nodes".
 std::string key_of(const Argument& argument) {
@@ -90,14 +109,14 @@ class CommandLine {
 
   const Verb help_verb_{
       "help",
-      "Show help on a command, on exit-codes or on limits",
-      {repeated_positional("TOPIC", "A command, exit-codes or limits"),
+      "Show help on a command, or list all commands, the exit codes or the limits",
+      {repeated_positional("TOPIC", "A command, all, exit-codes or limits"),
        option("--markdown", "PAGE", "Print a page of docs/reference, for example errors"),
        flag("--man", "Print the manual page")},
       "  failsim help vm create\n  failsim help exit-codes\n  failsim help "
       "--markdown errors > docs/reference/errors.md\n",
       nullptr};
-  CLI::App root_{"failsim: a failover cluster you can break", "failsim"};
+  CLI::App root_{kProgramTitle, "failsim"};
   std::vector<DeclaredVerb> verbs_;
   std::string directory_;
   std::string cluster_;
@@ -110,15 +129,7 @@ class CommandLine {
 
 CommandLine::CommandLine(const std::vector<std::string>& typed) {
   root_.formatter(std::make_shared<ExamplesFirst>());
-  root_.footer(
-      "  failsim demo                            see a live migration and a failover\n"
-      "  failsim up --detach                     start three nodes in the background\n"
-      "  failsim vm create web --start\n"
-      "  failsim migrate web --to node-2\n"
-      "  failsim node kill node-2\n"
-      "  failsim status --watch\n"
-      "  failsim help exit-codes                 list the exit codes\n"
-      "  failsim help limits                     list the limits\n");
+  root_.footer(kFirstExamples);
   root_.set_help_flag("-h,--help", "Print this help");
   root_.set_version_flag("--version", "failsim " FAILSIM_VERSION);
   root_.require_subcommand(1);
@@ -310,8 +321,7 @@ void CommandLine::explain(const CLI::ParseError& error, int count, const char* c
     if (declared.app == app && declared.verb->run) arguments_of(declared);  // says what is missing
   }
   if (app->get_require_subcommand_min() > 0) {
-    fail_usage("`failsim" + path_of(app) + "` needs a subcommand.",
-               "See: failsim" + path_of(app) + " --help");
+    fail_usage("`failsim" + path_of(app) + "` needs a subcommand.", command_choices(app));
   }
   std::string sentence = error.what();
   if (sentence.empty() || sentence.back() != '.') sentence += ".";
@@ -328,6 +338,10 @@ int CommandLine::help(Context& context, const Arguments& arguments) const {
     return 0;
   }
   const std::vector<std::string>& topic = arguments.all("TOPIC");
+  if (topic.empty()) {
+    std::cout << overview();
+    return 0;
+  }
   if (topic == std::vector<std::string>{"exit-codes"}) {
     show_exit_codes(context.output());
     return 0;
@@ -338,7 +352,7 @@ int CommandLine::help(Context& context, const Arguments& arguments) const {
   }
   std::vector<std::string> command = expand_aliases(topic);
   std::erase_if(command, [](const std::string& word) { return word.starts_with("--"); });
-  const CLI::App* app = verb_called(root_, command);
+  const CLI::App* app = topic == std::vector<std::string>{"all"} ? &root_ : verb_called(root_, command);
   // Not app->help(): that of the program would be the help of the verb "help", which was typed.
   std::cout << app->get_formatter()->make_help(app, "failsim" + path_of(app),
                                                CLI::AppFormatMode::Normal);
@@ -351,15 +365,14 @@ int CommandLine::run(int count, const char* const* words) {
   try {
     root_.parse(count, words);
   } catch (const CLI::CallForHelp&) {
-    named_verb(root_, count, words, false);  // help is for what there is
-    std::cout << root_.help();
+    std::cout << (named_verb(root_, count, words, false) == &root_ ? overview() : root_.help());
     return 0;
   } catch (const CLI::CallForVersion&) {
     std::cout << "failsim " FAILSIM_VERSION "\n";
     return 0;
   } catch (const CLI::ParseError& error) {
     if (count == 1) {
-      std::cerr << root_.help();
+      std::cerr << overview();
       return kExitUsage;
     }
     explain(error, count, words);
@@ -372,6 +385,7 @@ int CommandLine::run(int count, const char* const* words) {
                "Give --output text or json.");
   }
   if (declared.verb == &help_verb_) return help(context, arguments_of(declared));
+  add_command_to_user_agent(declared.verb->path);
   return declared.verb->run(context, arguments_of(declared));
 }
 

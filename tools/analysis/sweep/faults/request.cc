@@ -1,12 +1,14 @@
-#include "tools/analysis/sweep/request.h"
+#include "tools/analysis/sweep/faults/request.h"
 
 #include <algorithm>
 #include <vector>
 
 #include "cluster/base/unicode.h"
 #include "node/api/arguments.h"
+#include "node/api/request_origin.h"
 #include "node/api/routes.h"
 #include "node/model/records/record_class.h"
+#include "node/model/wmi.h"
 #include "tools/backend/client/http.h"
 
 namespace failsim::cli::sweep {
@@ -86,6 +88,49 @@ std::string title_of(const node::HttpRoute& route, const std::vector<std::string
   return cut_to_columns(as_one_line(title), kTitleColumns);
 }
 
+// The command line sends a User-Agent such as "failsim/1.0 (vm list; 4711)".
+void read_user_agent(const std::string& agent, Request& request) {
+  const std::size_t verb = agent.find(" (");
+  const std::size_t process = agent.find("; ", verb);
+  if (!agent.starts_with("failsim/") || process == std::string::npos) return;
+  request.command = "failsim " + agent.substr(verb + 2, process - verb - 2);
+  request.process = agent.substr(process + 2);
+}
+
+// Returns what tells the kinds of read apart that have the same operation, or an empty text.
+std::string subject_of_read(const node::HttpRoute& route, const node::Target& target,
+                            const json::object& body) {
+  if (route.operation == "queryWmi") {
+    const Result<model::Query> query = model::parse_query(text_in(body, "query"));
+    return query ? query.value().class_name : "";
+  }
+  if (route.operation == "getProperty" && target.query.contains("name"))
+    return target.query.at("name");
+  if (route.operation == "listRecords") return target.path.back();
+  return route.path.starts_with("/v1/objects/") ? target.path.at(2) : "";
+}
+
+void set_read_name(Request& request, const std::string& kind, const std::string& detail) {
+  const auto as_name = [](std::string text) {
+    std::ranges::replace(text, ' ', '-');
+    return percent_encoded(text);
+  };
+  request.name = as_name(kind) + (detail.empty() ? "" : "/" + as_name(detail));
+  request.title =
+      cut_to_columns(as_one_line(kind + (detail.empty() ? "" : ", " + detail)), kTitleColumns);
+}
+
+// Without a node, the command acts on the whole cluster.
+void describe_power_action(const std::string& verb, Request& request) {
+  request.is_power_action = true;
+  request.name = request.operation;
+  request.title = "cluster " + verb;
+  if (request.node.empty()) return;
+  request.name += "/" + percent_encoded(request.node);
+  request.title = cut_to_columns(as_one_line("node " + verb + " " + request.node), kTitleColumns);
+  request.objects = {request.node};
+}
+
 }  // namespace
 
 Request describe_request(const json::object& message, const ClusterNames& names) {
@@ -99,14 +144,23 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   request.node = text_in(message, "node");
   request.leader = text_in(message, "leader");
   request.last_event = number_in(message, "last_event");
+  if (const auto origin = node::parse_request_origin(text_in(message, "origin")))
+    request.origin = {origin->script, origin->line, origin->cmdlet};
+  read_user_agent(text_in(message, "agent"), request);
+  if (flag_in(message, "is_machine_command")) {
+    describe_power_action(target.substr(target.rfind('/') + 1), request);
+    return request;
+  }
 
   const node::HttpRoute* const route = node::find_route(method, target);
   const std::optional<node::Target> parsed = node::parse_target(target);
-  if (!flag_in(message, "is_change") || route == nullptr || !parsed ||
-      route->path.starts_with("/v1/faults")) {
+  if (route == nullptr || !parsed || route->path.starts_with("/v1/faults")) return request;
+  json::object body = parse_object(body_text).value_or(json::object());
+  if (!flag_in(message, "is_change")) {
+    request.is_read = true;
+    set_read_name(request, request.operation, subject_of_read(*route, *parsed, body));
     return request;
   }
-  json::object body = parse_object(body_text).value_or(json::object());
   // An entry in a log is not a step of the procedure.
   if (const auto* type = changed_record_class(body); type != nullptr && type->drops_oldest)
     return request;
@@ -118,7 +172,22 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   for (const std::string& object : objects) request.name += "/" + percent_encoded(object);
   request.title = title_of(*route, objects, body);
   collect_words(body, request.words);
+  request.objects = std::move(objects);
   return request;
+}
+
+void name_read(Request& request) {
+  const Origin& origin = request.origin;
+  if (origin != Origin()) {
+    set_read_name(request, origin.cmdlet.empty() ? "property" : origin.cmdlet,
+                  "line " + std::to_string(origin.line));
+  } else if (!request.command.empty()) {
+    set_read_name(request, request.command, "");
+  }
+}
+
+std::string unnumbered_name(const Request& request) {
+  return request.name.substr(0, request.name.find('@'));
 }
 
 }  // namespace failsim::cli::sweep

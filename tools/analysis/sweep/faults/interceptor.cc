@@ -1,4 +1,4 @@
-#include "tools/analysis/sweep/interceptor.h"
+#include "tools/analysis/sweep/faults/interceptor.h"
 
 #include <cerrno>
 #include <list>
@@ -43,11 +43,6 @@ std::optional<json::object> Interception::receive() const {
 void Interception::reply(const json::object& message) const {
   const std::string text = json::serialize(message);
   ::send(socket_.get(), text.data(), text.size(), MSG_NOSIGNAL);
-}
-
-void Interception::pause(std::chrono::milliseconds time) const {
-  pollfd stop{stop_, POLLIN, 0};
-  ::poll(&stop, 1, static_cast<int>(time.count()));
 }
 
 Interceptor::Interceptor(const ClusterDirectory& directory, Handler handler)

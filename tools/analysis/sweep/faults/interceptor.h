@@ -1,7 +1,6 @@
 // The sweep's end of node/api/interception.h: it accepts a connection from a node for each request.
 #pragma once
 
-#include <chrono>
 #include <functional>
 #include <future>
 #include <optional>
@@ -19,7 +18,8 @@ class Interception {
   // Returns nothing if the node has died.
   std::optional<json::object> receive() const;
   void reply(const json::object& message) const;
-  void pause(std::chrono::milliseconds time) const;
+  // The descriptor becomes readable when the interceptor stops.
+  int stop_descriptor() const { return stop_; }
 
  private:
   FileDescriptor socket_;

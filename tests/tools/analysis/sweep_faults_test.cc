@@ -1,0 +1,238 @@
+// Tests how the fault sweep names requests, and which cases it plans for them.
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <gtest/gtest.h>
+
+#include "cluster/base/random.h"
+#include "cluster/base/unicode.h"
+#include "tools/analysis/sweep/faults/cases.h"
+#include "tools/analysis/sweep/faults/recorder.h"
+
+namespace failsim::cli::sweep::planning {
+namespace {
+
+using Names = std::vector<std::string>;
+
+// Records a run on the nodes A, B and C, of which C leads. Each request takes one second.
+class Recorded {
+ public:
+  Recorded() { run.start.nodes = {{"A", "Up"}, {"B", "Up"}, {"C", "Up"}}; }
+
+  void sends(const char* operation, const char* method, const std::string& target,
+             json::object message = {}, const std::function<void()>& meanwhile = nullptr) {
+    message.insert({{"operation", operation},
+                    {"method", method},
+                    {"target", target},
+                    {"is_change", method != std::string("GET")},
+                    {"leader", "C"},
+                    {"last_event", run.events.size()}});
+    Request request = describe_request(message, {});
+    request.time_ns = std::exchange(run.ended_ns, run.ended_ns + kSecond);
+    request.stopped_before = request.stopped_after = stopped;
+    request.boots = request.operation == "restartNode";
+    const RequestRecorder::Ticket ticket = recorder_.arrived(request);
+    if (meanwhile) meanwhile();
+    request.status = 200;
+    recorder_.ended(ticket, request);
+  }
+  void reads(const std::string& origin) {
+    sends("listComputers", "GET", "/v1/computers", {{"origin", origin}});
+    sends("listVms", "GET", "/v1/vms", {{"origin", origin}});
+  }
+  void pauses(const std::string& node, json::object message = {}) {
+    sends("pauseNode", "POST", "/v1/nodes/" + node + "/pause", std::move(message));
+    event("node-paused", {{"node", node}});
+  }
+  void drains(const std::string& node, const std::string& to) {
+    pauses(node);
+    event("migration-state", {{"node", node}, {"vm", "{node}"}, {"to", {{"name", "Setup"}}}});
+    event("owner", {{"vm", "{node}"},
+                    {"from", node},
+                    {"to", to},
+                    {"state_change_reason", {{"name", "Move"}}}});
+  }
+  // These are the requests of Restart-Computer behind the gateway.
+  void restarts(const std::string& node) {
+    const char* const agent = "failsim/1 (node restart; 7)";
+    sends("runCommand", "POST", "/v1/commands", {{"origin", "9 Restart-Computer a.ps1"}}, [&] {
+      sends("restartNode", "POST", "/v1/nodes/" + node + "/restart",
+            {{"is_machine_command", true}, {"node", node}, {"agent", agent}}, [&] {
+              sends("getQuorum", "GET", "/v1/quorum", {{"agent", agent}});
+              sends("announceShutdown", "POST", "/v1/computers/" + node + "/announce-shutdown",
+                    {{"agent", agent}});
+            });
+    });
+  }
+  void event(const char* kind, json::object fields) {
+    fields.insert({{"kind", kind}, {"number", run.events.size() + 1}});
+    run.events.push_back(std::move(fields));
+  }
+
+  std::vector<Case> cases() const { return cases_of(run, run); }
+  Case named(const std::string& name) const {
+    for (const Case& one : cases()) {
+      if (is_named(one[0], name)) return one;
+    }
+    throw std::out_of_range(name);
+  }
+
+  sweep::Run run;
+  std::set<std::string> stopped;
+
+ private:
+  RequestRecorder recorder_{run};
+};
+
+Names names_with(const std::string& part, const std::vector<Case>& cases) {
+  Names names;
+  for (const Case& one : cases) {
+    const std::string name = name_of({one.back()});
+    if (name.find(part) != std::string::npos) names.push_back(name);
+  }
+  return names;
+}
+
+TEST(SweepPlan, KeepsTheNamesAndNumbersOfChanges) {
+  Recorded program;
+  program.reads("1 Get-VM a.ps1");
+  program.restarts("B");
+  program.drains("A", "B");
+  for (const std::string kind : {"refused", "answer-lost", "answer-slow", "migration-fails",
+                                 "migration-canceled", "quorum-lost"})
+    EXPECT_EQ(name_of(program.named("2:" + kind)), "pauseNode/A:" + kind);
+  for (const std::string when : {"before", "during"}) {
+    EXPECT_EQ(program.named("2:source-dies-" + when)[0].node, "A");
+    EXPECT_EQ(program.named("2:target-dies-" + when)[0].node, "B");
+    EXPECT_EQ(program.named("2:leader-dies-" + when)[0].node, "C");
+  }
+  EXPECT_THROW(program.named("0:read-fails"), std::out_of_range);
+  EXPECT_EQ(sentence_of(program.named("2:migration-slow")),
+            "when the live migration of {node} is slow during request 2 (node pause A)");
+}
+
+TEST(SweepPlan, FailsEachKindOfReadOnceBetweenTwoActions) {
+  Recorded program;
+  program.reads("1 Get-VM a.ps1");
+  program.reads("2 Suspend-ClusterNode a.ps1");
+  program.pauses("A", {{"origin", "2 Suspend-ClusterNode a.ps1"}});
+  for (int poll = 0; poll < 3; ++poll) {
+    program.reads("1 Get-VM a.ps1");
+    program.sends("getVm", "GET", "/v1/vms/a", {{"agent", "failsim/1 (vm show; 5)"}});
+    program.sends("getObject", "GET", "/v1/objects/node/" + std::to_string(poll));
+  }
+  const sweep::Run other = program.run;
+  program.reads("5 Get-OnlyOnce a.ps1");
+  EXPECT_EQ(names_with(":read-fails", cases_of(program.run, other)),
+            (Names{"Get-VM/line-1:read-fails", "Get-VM/line-1@2:read-fails",
+                   "failsim-vm-show@2:read-fails", "getObject/node@2:read-fails"}));
+}
+
+TEST(SweepPlan, TreatsARestartAsOneStep) {
+  Recorded program;
+  program.restarts("A");
+  program.event("volume-repairing", {});
+  program.run.ended_ns += 300 * kSecond;
+  EXPECT_EQ(names_with("restartNode", program.cases()),
+            (Names{"restartNode/A:node-returns-late", "restartNode/A:repair-slow",
+                   "restartNode/A:node-never-returns", "restartNode/A:node-joins-late"}));
+  EXPECT_EQ(names_with(":refused", program.cases()), Names{"announceShutdown/A:refused"});
+  EXPECT_EQ(names_with(":read-fails", program.cases()), Names());
+  EXPECT_EQ(program.run.changes.at(0).origin.cmdlet, "Restart-Computer");
+  EXPECT_EQ(program.named("restartNode/A:node-returns-late")[0].usual_wait.count(), 303);
+}
+
+TEST(SweepPlan, LeavesOutFaultsThatCannotHit) {
+  Recorded program;
+  program.run.start.nodes["A"] = "Down";
+  program.stopped = {"A"};
+  program.pauses("A");
+  for (const char* kind : {"source-", "target-", "migration-", "node-dead", "witness", "memory"})
+    EXPECT_EQ(names_with(kind, program.cases()), Names()) << kind;
+}
+
+TEST(SweepPlan, GivesAMonitorOnlyLastingFaults) {
+  Recorded program;
+  program.run.start.nodes.erase("C");
+  program.sends("listNodes", "GET", "/v1/nodes");
+  EXPECT_EQ(names_with("", program.cases()),
+            (Names{"start:quorum-lost", "start/B:node-dead", "start/B:node-paused",
+                   "start/A:node-dead", "start/A:node-paused", "listNodes:read-fails"}));
+}
+
+TEST(SweepPlan, RunsTheSameStepOnAnotherNodeLast) {
+  Recorded program;
+  program.drains("A", "B");
+  program.drains("B", "A");
+  program.restarts("B");
+  std::vector<Case> cases = program.cases();
+  sort_most_different_first(cases);
+  EXPECT_EQ(name_of(cases.at(0)), "pauseNode/A:migration-fails");
+  EXPECT_TRUE(std::ranges::is_partitioned(cases, [](const Case& one) {
+    const std::string& name = one[0].request.name;
+    return name != "pauseNode/B" && name != "start/A" && name != "start/B";
+  }));
+}
+
+TEST(SweepPlan, AddsASecondFaultOnlyAfterTheFirst) {
+  Recorded program;
+  program.reads("1 Get-VM a.ps1");
+  program.pauses("A");
+  program.reads("1 Get-VM a.ps1");
+  program.pauses("B");
+  const std::vector<Case> pairs = cases_after(program.named("1:refused"), program.run);
+  EXPECT_EQ(names_with(":re", pairs), (Names{"pauseNode/B:refused", "Get-VM/line-1@2:read-fails"}));
+  EXPECT_EQ(names_with("start", pairs), Names());
+  EXPECT_TRUE(cases_after(program.named("start:twice"), program.run).empty());
+}
+
+TEST(SweepPlan, SelectsKindsAndSuggestsAName) {
+  Recorded program;
+  program.pauses("A");
+  Options options;
+  EXPECT_EQ(selected_cases(program.cases(), options).size(), program.cases().size() - 2);
+  options.kinds = {"refused", "twice"};
+  options.interrupts = true;
+  EXPECT_EQ(names_with("", selected_cases(program.cases(), options)),
+            (Names{"start:twice", "pauseNode/A:refused", "pauseNode/A:interrupt"}));
+  options.kinds = {"read-fail"};
+  try {
+    check_kinds(options);
+    FAIL() << "The name was accepted.";
+  } catch (const Failure& failure) {
+    EXPECT_TRUE(failure.error.next.starts_with("Did you mean \"read-fails\"?"));
+  }
+}
+
+TEST(SweepPlan, IsTheSameAfterItWasStored) {
+  Recorded program;
+  program.drains("A", "B");
+  program.restarts("A");
+  program.reads("1 Get-VM a.ps1");
+  for (const Case& one : program.cases()) {
+    const Case loaded = case_from_json(json::parse(json::serialize(case_to_json(one))));
+    EXPECT_EQ(name_of(loaded), name_of(one));
+    EXPECT_EQ(sentence_of(loaded), sentence_of(one));
+    EXPECT_EQ(case_to_json(loaded), case_to_json(one));
+  }
+  EXPECT_THROW(case_from_json(json::array()), Failure);
+}
+
+TEST(SweepPlan, GivesAReadASafeNameWhateverItsBytes) {
+  Random random(71);
+  for (int round = 0; round < 1000; ++round) {
+    std::string text(random.below(12), ' ');
+    for (char& byte : text) byte = "\x1b:+@/%\n (;a"[random.below(11)];
+    Recorded program;
+    program.reads("3 " + percent_encoded(text) + " a.ps1");
+    program.sends("listVms", "GET", "/v1/vms", {{"agent", "failsim/1 (" + text + "; 1)"}});
+    program.sends("getProperty", "GET", "/v1/property?name=" + percent_encoded(text),
+                  {{"agent", "failsim/" + text}});
+    for (const Request& read : program.run.reads) {
+      EXPECT_EQ(read.name.find_first_of(":+@ \n"), std::string::npos) << read.name;
+      EXPECT_EQ(as_one_line(read.title), read.title);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace failsim::cli::sweep::planning

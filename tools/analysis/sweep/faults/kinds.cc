@@ -1,0 +1,206 @@
+#include "tools/analysis/sweep/faults/kinds.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "cluster/base/units.h"
+#include "tools/analysis/sweep/faults/active_fault.h"
+#include "tools/analysis/sweep/faults/opportunity.h"
+
+namespace failsim::cli::sweep {
+namespace kinds {
+namespace {
+
+using namespace std::chrono_literals;
+using enum PerformedFault::Effect;
+using NodeName = const std::string&;
+
+// ---- Where a fault applies ----------------------------------------------------------------------
+
+bool at_change(const Opportunity& at, NodeName) {
+  return at.request.is_change;
+}
+
+bool at_action(const Opportunity& at, NodeName) {
+  return at.request.is_action() && !at.has_own_change;
+}
+
+// PowerShell caches properties for a moment, so only exact time repeats their requests.
+bool at_read(const Opportunity& at, NodeName) {
+  const bool is_of_property = at.request.origin.line != 0 && at.request.origin.cmdlet.empty();
+  return at.request.is_read && (!is_of_property || at.run->program.is_time_exact);
+}
+
+bool at_migration(const Opportunity& at, NodeName) {
+  return !at.vm.empty();
+}
+
+bool at_repair(const Opportunity& at, NodeName) {
+  return at.causes_repair;
+}
+
+bool is_victim(const Opportunity& at, NodeName node) {
+  const bool is_new = at.request.operation == "addNode" && !at.run->start.nodes.contains(node);
+  return at.request.is_change && !node.empty() && !is_new;
+}
+
+bool if_running_before(const Opportunity& at, NodeName node) {
+  return is_victim(at, node) && !at.request.stopped_before.contains(node);
+}
+
+bool if_running_during(const Opportunity& at, NodeName node) {
+  return is_victim(at, node) && (!at.vm.empty() || !at.request.stopped_after.contains(node));
+}
+
+bool at_return(const Opportunity& at, NodeName node) {
+  const Request& request = at.request;
+  const bool starts = request.operation == "startNode" && request.stopped_before.contains(node);
+  return request.is_power_action && (starts || request.boots) && request.status < 400 &&
+         at.run->start.nodes.contains(node);
+}
+
+bool at_boot(const Opportunity& at, NodeName node) {
+  return at_return(at, node) && at.request.boots;
+}
+
+bool is_cluster_start(const Opportunity& at) {
+  return at.is_start() && at.source.empty();
+}
+
+bool has_witness(const Opportunity& at) {
+  return at.run->start.cluster.cluster().witness() != kNoNode;
+}
+
+std::ptrdiff_t nodes_up(const Opportunity& at) {
+  return std::ranges::count_if(at.run->start.nodes,
+                               [](const auto& node) { return node.second == "Up"; });
+}
+
+bool if_quorum(const Opportunity& at, NodeName) {
+  return at.run->start.nodes.size() > 1 &&
+         (at.is_in_monitor() ? is_cluster_start(at)
+                             : at.request.is_change && !at.request.leader.empty());
+}
+
+bool if_spare_vote(const Opportunity& at, NodeName node) {
+  return at.is_start() && !node.empty() &&
+         (at.is_in_monitor() || nodes_up(at) > (has_witness(at) ? 1 : 2));
+}
+
+bool if_spare_node(const Opportunity& at, NodeName node) {
+  return at.is_start() && !node.empty() && (at.is_in_monitor() || nodes_up(at) > 1);
+}
+
+bool if_witness(const Opportunity& at, NodeName) {
+  return is_cluster_start(at) && has_witness(at);
+}
+
+bool if_acting(const Opportunity& at, NodeName) {
+  return is_cluster_start(at) && !at.is_in_monitor();
+}
+
+bool if_memory_needed(const Opportunity& at, NodeName node) {
+  return if_acting(at, node) && std::ranges::any_of(at.run->events, [](const json::object& event) {
+           return event.at("kind") == "migration-state" ||
+                  (event.at("kind") == "vm-state" && enum_name_in(event, "to") == "Running");
+         });
+}
+
+// ---- The kinds ----------------------------------------------------------------------------------
+
+constexpr auto kSource = &Opportunity::source;
+constexpr auto kTarget = &Opportunity::target;
+constexpr auto kLeader = &Opportunity::leader;
+
+// Ten minutes are more than a typical fixed sleep, and less than a sensible timeout.
+constexpr FaultLength kAWhile = {3s, 10min};
+constexpr FaultLength kBriefly = {3s, 1min};
+constexpr FaultLength kUntilNoticed = {30s, 10min};
+constexpr FaultLength kTooLong = {10s, 1h};
+
+constexpr SweepFault kTable[] = {
+    {"migration-fails", "the live migration of {vm} fails during {request}", kHindersWork,
+     at_migration, nullptr, fail_migrations},
+    {"refused", "{request} is refused", kFailsRequest, at_action, nullptr, refuse_request},
+    {"node-dead", "{node} is dead from the start", kKillsNodes, if_spare_vote, kSource,
+     begin_with_dead_node},
+    {"node-returns-late", "{node} returns late after {request}", kKeepsNodeDown, at_boot, kSource,
+     delay_boot, kAWhile},
+    {"migration-slow", "the live migration of {vm} is slow during {request}", kHindersWork,
+     at_migration, kSource, slow_migrations, kAWhile},
+    {"read-fails", "{request} fails", kFailsRequest, at_read, nullptr, fail_read},
+    {"repair-slow", "the storage repair after {request} is slow", kHindersWork, at_repair, nullptr,
+     slow_repairs, kAWhile},
+    {"target-dies-during", "the target {node} dies during {request}", kKillsNodes,
+     if_running_during, kTarget, kill_during, kAWhile},
+    {"node-never-returns", "{node} never returns after {request}", kKeepsNodeDown, at_return,
+     kSource, prevent_return},
+    {"answer-lost", "{request} is performed but its answer is lost", kHidesAnswer, at_change,
+     nullptr, lose_answer},
+    {kInterruptKind, "the program is killed after {request} and run again", kInterrupts, at_action,
+     nullptr, interrupt_program},
+    {kTwiceKind, "two copies of the program run at once", kRunsTwice, if_acting, nullptr,
+     note_second_copy},
+    {"node-paused", "{node} is paused from the start", kPausesNode, if_spare_node, kSource,
+     begin_with_paused_node},
+    {"witness-lost", "the witness is lost from the start", kTakesWitness, if_witness, nullptr,
+     begin_without_witness},
+    {"node-joins-late", "the Cluster service of {node} starts late after {request}", kKeepsNodeDown,
+     at_boot, kSource, delay_service, kAWhile},
+    {"low-memory", "the nodes have little free memory from the start", kTakesMemory,
+     if_memory_needed, nullptr, begin_with_little_memory},
+    {"migration-stuck", "the live migration of {vm} is stuck during {request}", kHindersWork,
+     at_migration, kSource, stall_migrations, kTooLong},
+    {"node-dies-silently", "the target {node} dies silently before {request}", kKillsNodes,
+     if_running_before, kTarget, kill_silently, kUntilNoticed},
+    {"source-dies-before", "the source {node} dies before {request}", kKillsNodes,
+     if_running_before, kSource, kill_before, kAWhile},
+    {"target-dies-before", "the target {node} dies before {request}", kKillsNodes,
+     if_running_before, kTarget, kill_before, kAWhile},
+    {"migration-canceled", "the live migration of {vm} is canceled during {request}", kHindersWork,
+     at_migration, nullptr, cancel_first_migration},
+    {"quorum-lost", "quorum is lost before {request}", kKillsNodes, if_quorum, nullptr, kill_quorum,
+     kAWhile},
+    {"source-dies-during", "the source {node} dies during {request}", kKillsNodes,
+     if_running_during, kSource, kill_during, kAWhile},
+    {"leader-dies-before", "the leader {node} dies before {request}", kKillsNodes,
+     if_running_before, kLeader, kill_before, kAWhile},
+    {"leader-dies-during", "the leader {node} dies during {request}", kKillsNodes,
+     if_running_during, kLeader, kill_during, kAWhile},
+    {"answer-slow", "the answer to {request} is slow", kHidesAnswer, at_change, nullptr,
+     delay_answer, kBriefly},
+};
+
+}  // namespace
+}  // namespace kinds
+
+std::span<const SweepFault> sweep_faults() {
+  return kinds::kTable;
+}
+
+const SweepFault& sweep_fault_named(const std::string& name) {
+  std::vector<std::string_view> names;
+  for (const SweepFault& fault : sweep_faults()) {
+    if (fault.name == name) return fault;
+    names.push_back(fault.name);
+  }
+  std::ranges::sort(names);
+  const std::string near = nearest(name, names);
+  std::string remedy = near.empty() ? "" : "Did you mean \"" + near + "\"? ";
+  for (const std::string_view known : names)
+    remedy.append(known == names.front() ? "The kinds are " : ", ").append(known);
+  fail_usage("A sweep has no kind of fault \"" + shortened(name) + "\".", remedy + ".");
+}
+
+void check_kinds(const Options& options) {
+  for (const std::string& name : options.kinds) sweep_fault_named(name);
+}
+
+bool is_selected(const SweepFault& fault, const Options& options) {
+  if (std::ranges::count(options.kinds, fault.name) != 0) return true;
+  if (fault.name == kInterruptKind) return options.interrupts;
+  if (fault.name == kTwiceKind) return options.runs_twice;
+  return options.kinds.empty();
+}
+
+}  // namespace failsim::cli::sweep

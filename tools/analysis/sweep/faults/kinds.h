@@ -1,0 +1,51 @@
+// The table of the faults that a sweep tries. A row says where its fault applies, how it is worded,
+// how long it lasts, and what performs it.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "tools/analysis/sweep/options.h"
+#include "tools/analysis/sweep/run.h"
+
+namespace failsim::cli::sweep {
+
+class ActiveFault;
+struct FaultContext;
+struct Opportunity;
+struct Step;
+
+inline constexpr std::string_view kInterruptKind = "interrupt";
+inline constexpr std::string_view kTwiceKind = "twice";
+
+// These are the durations of a fault without --for. They are 0 if it has no duration.
+struct FaultLength {
+  std::chrono::seconds usual{0};
+  std::chrono::seconds with_windows_timing{0};  // This applies only in virtual time.
+};
+
+struct SweepFault {
+  std::string_view name;      // An example is "source-dies-before".
+  std::string_view sentence;  // It may contain {request}, {node} and {vm}.
+  PerformedFault::Effect effect;
+  bool (*applies)(const Opportunity& at, const std::string& node);
+  std::string Opportunity::*node;  // This selects the node that the fault strikes, or is null.
+  std::unique_ptr<ActiveFault> (*perform)(FaultContext& context, const Step& step);
+  FaultLength length = {};
+};
+
+// The kinds that are likeliest to find a bug come first.
+std::span<const SweepFault> sweep_faults();
+// Throws a usage Failure that suggests a name if there is no such kind.
+const SweepFault& sweep_fault_named(const std::string& name);
+
+// Throws the same Failure for a wrong name in --kinds.
+void check_kinds(const Options& options);
+// Applies --kinds, --interrupt and --twice.
+bool is_selected(const SweepFault& fault, const Options& options);
+
+}  // namespace failsim::cli::sweep
