@@ -14,7 +14,8 @@ boost::json::object to_json(const Account& account);
 boost::json::object to_json(const MigrationAccount& account);
 
 // Times of day are printed in UTC plus `utc_offset`.
-std::string account_text(const boost::json::object& account, Duration utc_offset = 0);
+std::string account_text(const boost::json::object& account, Duration utc_offset = 0,
+                         std::size_t most_incidents = 20);
 std::string migration_text(const boost::json::object& account, Duration utc_offset = 0);
 
 }  // namespace failsim::incident

@@ -65,12 +65,10 @@ std::string steps_text(const Json& steps) {
 }
 
 // Chooses the incidents to print: first the ongoing ones, then the harmful ones, each latest first.
-std::vector<const Json*> most_important(const boost::json::array& incidents) {
-  constexpr std::size_t kIncidentsShown = 20;
+std::vector<const Json*> most_important(const boost::json::array& incidents, std::size_t most) {
   std::vector<const Json*> shown;
   for (const std::string_view impact : {"ongoing", "outage", "degraded", "none", "planned"}) {
-    for (auto one = incidents.rbegin(); one != incidents.rend() && shown.size() < kIncidentsShown;
-         ++one) {
+    for (auto one = incidents.rbegin(); one != incidents.rend() && shown.size() < most; ++one) {
       if (one->at("impact").as_string() == impact) shown.push_back(&*one);
     }
   }
@@ -122,11 +120,12 @@ std::string notes_text(const Json& notes) {
 
 }  // namespace
 
-std::string account_text(const boost::json::object& account, Duration utc_offset) {
+std::string account_text(const boost::json::object& account, Duration utc_offset,
+                         std::size_t most_incidents) {
   const boost::json::array& incidents = account.at("incidents").as_array();
   const std::int64_t today =
       account.at("now_ms").to_number<std::int64_t>() * kMillisecond + utc_offset;
-  const std::vector<const Json*> shown = most_important(incidents);
+  const std::vector<const Json*> shown = most_important(incidents, most_incidents);
   std::string text = std::string(account.at("headline").as_string()) + "\n";
   for (const Json* incident : shown) {
     text += "\n" + time_of_day(span_at(*incident, "start_ms") + utc_offset, today) + "  " +

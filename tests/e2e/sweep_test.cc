@@ -1,57 +1,10 @@
 // The options and the bad input of `fault sweep`. tests/examples/sweeps.py sweeps whole programs.
 #include <csignal>
-#include <set>
 
-#include "tests/e2e/running_cluster.h"
+#include "tests/e2e/sweep_fixture.h"
 
 namespace failsim::test {
 namespace {
-
-class FaultSweep : public ClusterTest {
- protected:
-  std::vector<std::string> sweep_words(const std::vector<std::string>& options,
-                                       const std::string& script) const {
-    cli::make_directories(base_ / "tmp");
-    std::vector<std::string> words =
-        split("/usr/bin/env TMPDIR=" + (base_ / "tmp").string() +
-              " " FAILSIM_PROGRAM " fault sweep -o json --for 200ms --report " +
-              (base_ / "runs").string());
-    words.insert(words.end(), options.begin(), options.end());
-    words.insert(words.end(), {"--", "sh", "-c", script});
-    return words;
-  }
-
-  // Returns "CASE VERDICT CHECK" for each run.
-  std::set<std::string> verdicts(const std::vector<std::string>& options, const std::string& script,
-                                 int exit) {
-    const Outcome outcome = run_program(sweep_words(options, script));
-    EXPECT_EQ(outcome.exit, exit) << outcome.err << outcome.out;
-    EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
-    result_ = cli::parse_object(outcome.out).value_or(json::object());
-    std::set<std::string> found;
-    for (const json::value& run : cli::array_in(result_, "runs")) {
-      const json::object& row = run.as_object();
-      EXPECT_TRUE(cli::fs::exists(text_in(row, "page")));
-      found.insert(text_in(row, "case") + " " + text_in(row, "verdict") + " " +
-                   cli::plain_in(row, "check"));
-    }
-    return found;
-  }
-
-  void expect_bad_input(const std::vector<std::string>& options, const std::string& script,
-                        int exit, const std::string& sentence) {
-    const Outcome outcome = run_program(sweep_words(options, script));
-    EXPECT_EQ(outcome.exit, exit) << outcome.err;
-    EXPECT_NE(outcome.err.find(sentence), std::string::npos) << outcome.err;
-    EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
-    EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
-  }
-
-  json::object result_;
-};
-
-using Verdicts = std::set<std::string>;
-constexpr const char* kPauseAndResume = "failsim node pause node-2 && failsim node resume node-2";
 
 TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
   const Outcome missing = run_program({FAILSIM_PROGRAM, "fault", "sweep", "--", "no-such-program"});
@@ -60,7 +13,6 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
   expect_bad_input({"-n", "1"}, "[ a,b = b ] || [ \"$(echo broken >&2)\" ]", 1,
                    "the command exits with 1: broken");
   expect_bad_input({"-n", "1"}, "true", 1, "never sent a request");
-  expect_bad_input({"-n", "1"}, "failsim vm list", 1, "only read from the cluster");
   expect_bad_input({"-n", "1", "--timeout", "100ms"}, "tail -f /dev/null", 124,
                    "did not end within 100 ms");
   expect_bad_input({"-n", "1"}, "failsim vm create vm$$ --modelled", 1,
@@ -68,14 +20,74 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
   expect_bad_input({"-n", "1"}, "failsim down", 1, "has stopped the sweep's cluster");
   expect_bad_input({"-n", "1", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
   expect_bad_input({"--dir", (base_ / "runs").string()}, "true", 64, "cannot be inside --dir");
-  expect_bad_input({"--only", "pauseNode/node-2:refuse"}, kPauseAndResume, 64, "Did you mean");
+  expect_bad_input({"--on", "virtual", "--only", "pauseNod/node-2:refused"}, kPauseAndResume, 64,
+                   "Did you mean");
 }
 
-TEST_F(FaultSweep, LeavesNothingBehindAfterControlC) {
+TEST_F(FaultSweep, RefusesBadOptionsBeforeAnythingRuns) {
+  expect_bad_input({"--only", "1:refuse"}, "true", 64, "Did you mean");
+  expect_bad_input({"--only", "refused"}, "true", 64, "is not a case");
+  expect_bad_input({"--kinds", "refused,read-fail"}, "true", 64, "read-fails");
+  expect_bad_input({"--on", "paper"}, "true", 64, "--on cannot be");
+  expect_bad_input({"--run-on", "node-1"}, "true", 64, "--run-on needs --script");
+  expect_bad_input({"--script", "a.ps1", "--run-on", "node-4"}, "true", 64, "has no node");
+  expect_bad_input({"--realistic", "--no-realistic"}, "true", 64, "contradicts");
+  EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
+}
+
+TEST_F(FaultSweep, KeepsTheWholeOutputOfAFailedBaseline) {
+  const Outcome outcome = shell("failsim fault sweep --on virtual -- sh -c 'seq 100000; exit 1'");
+  EXPECT_EQ(outcome.exit, 1);
+  EXPECT_PRED2(includes_text, outcome.out, "99990");
+  EXPECT_PRED2(includes_text, outcome.err, "report.html");
+  EXPECT_TRUE(report_file("baseline.txt") == shell("seq 100000").out);
+}
+
+TEST_F(FaultSweep, ReportsTheFinishedRunsAfterControlC) {
+  const std::string count = (base_ / "count").string();
+  Program sweep(sweep_words({"--on", "virtual", "--kinds", "refused"},
+                            "printf . >> " + count + "; [ $(cat " + count +
+                                ") != .... ] || kill -STOP $$; " + kPauseAndResume));
+  ASSERT_TRUE(poll_until_true([&] { return cli::read_file(count) == "...."; }));
+  ::kill(sweep.pid(), SIGINT);
+  EXPECT_EQ(sweep.wait().exit, 130);
+  result_ = cli::parse_object(report_file("sweep.json")).value();
+  EXPECT_EQ(result_.at("ended"), "interrupted");
+  EXPECT_EQ(result_.at("passed"), 1);
+  EXPECT_EQ(result_.at("not_run"), 1);
+}
+
+TEST_F(FaultSweep, FailsAPatientCommandOnlyUnderItsOwnTimeout) {
+  const std::string retry = "failsim node pause node-1 || { sleep 1h; failsim node pause node-1; }";
+  const std::string options = "-n 1 --on virtual --only 1:refused";
+  EXPECT_EQ(verdicts(split(options), retry, 0), Verdicts{"pauseNode/node-1:refused pass -"});
+  verdicts(split(options), "failsim node pause node-1 || sleep 2h", 3);
+  EXPECT_EQ(first_run().at("outcome"), "hang");
+  verdicts(split(options + " --timeout 1m"), retry, 1);
+  EXPECT_EQ(first_run().at("outcome"), "hang");
+}
+
+TEST_F(FaultSweep, StopsAtTheFirstFailureIfAsked) {
+  EXPECT_EQ(verdicts(split("--on virtual --kinds refused --fail-fast"),
+                     "failsim group create a; failsim group create b; true", 1)
+                .size(),
+            1U);
+  EXPECT_EQ(result_.at("ended"), "fail-fast");
+  EXPECT_EQ(result_.at("not_run"), 1);
+}
+
+TEST_F(FaultSweep, DoesNotTakeAMonitorsTimeStampForAnAlarm) {
+  const std::vector<std::string> options = split("--on virtual --kinds node-dead --fail-fast");
+  verdicts(options, "date; failsim node list --select name", 1);
+  verdicts(options, "date; failsim node list --select name,state", 0);
+}
+
+TEST_F(FaultSweep, LeavesOnlyItsReportBehindAfterControlC) {
   const std::string noted = (base_ / "pids").string();
-  Program sweep(sweep_words(
-      {}, "setsid tail -f /dev/null & (echo $!; failsim ps -o csv --select pid | tail -1) > " +
-              noted + ".new; mv " + noted + ".new " + noted + "; wait"));
+  Program sweep(sweep_words({},
+                            "echo begun; setsid tail -f /dev/null & (echo $!; failsim ps -o csv "
+                            "--select pid | tail -1) > " +
+                                noted + ".new; mv " + noted + ".new " + noted + "; wait"));
   ASSERT_TRUE(poll_until_true([&] { return cli::fs::exists(noted); }));
   ::kill(sweep.pid(), SIGINT);
   EXPECT_EQ(sweep.wait().exit, 130);
@@ -83,7 +95,7 @@ TEST_F(FaultSweep, LeavesNothingBehindAfterControlC) {
   EXPECT_EQ(::kill(std::stoi(pids), 0), -1);
   EXPECT_EQ(::kill(std::stoi(pids.substr(pids.find('\n'))), 0), -1);
   EXPECT_TRUE(cli::fs::is_empty(base_ / "tmp"));
-  EXPECT_FALSE(cli::fs::exists(base_ / "runs"));
+  EXPECT_EQ(report_file("baseline.txt"), "begun\n");
 }
 
 TEST_F(FaultSweep, SparesInheritedChildrenAndIgnoresAHangupUnderNohup) {
@@ -114,7 +126,7 @@ TEST_F(FaultSweep, IsInconclusiveIfTheFaultIsNeverTriggered) {
   const std::string count = (base_ / "count").string();
   const std::string script =
       "echo >> " + count + "; [ $(wc -l < " + count + ") = 3 ] || failsim node pause node-2";
-  EXPECT_EQ(verdicts({"--only", "1:refused"}, script, 3),
+  EXPECT_EQ(verdicts({"--on", "virtual", "--only", "1:refused"}, script, 3),
             Verdicts{"pauseNode/node-2:refused inconclusive missed"});
 }
 
@@ -134,12 +146,13 @@ TEST_F(FaultSweep, AppliesTheUsersChecks) {
   EXPECT_EQ(verdicts({"--only", "2:refused", "--expect", "not " + paused}, kPauseAndResume, 1),
             Verdicts{"resumeNode/node-2:refused fail expect not " + paused});
   const std::string check = "test $FAILSIM_SWEEP_EXIT = 0";
-  EXPECT_EQ(
-      verdicts({"--only", "2:refused", "--only", "1:source-dies-before", "--always",
-                "node(node-2).state != Down", "--check", check},
-               kPauseAndResume, 1),
-      (Verdicts{"resumeNode/node-2:refused fail check " + check,
-                "pauseNode/node-2:source-dies-before fail always node(node-2).state != Down"}));
+  const std::string always = "node(node-3).state != Paused";
+  EXPECT_EQ(verdicts({"--kinds", "refused", "--always", always, "--check", check},
+                     "if failsim node pause node-2; then failsim node resume node-2; "
+                     "else failsim node pause node-3; failsim node resume node-3; fi",
+                     1),
+            (Verdicts{"resumeNode/node-2:refused fail check " + check,
+                      "pauseNode/node-2:refused fail always " + always}));
 }
 
 TEST_F(FaultSweep, WatchesARestartThatTheCommandDidNotWaitFor) {
@@ -157,16 +170,19 @@ TEST_F(FaultSweep, FindsWithAPairOfFaultsWhatOneCannot) {
   const std::string script =
       "failsim vm create web --modelled || failsim vm create web --modelled; true";
   const std::string pair = "createVm/web:refused+createVm/web@2:refused";
-  EXPECT_TRUE(verdicts({"-n", "1", "--pairs", "--only", "1:refused", "--jobs", "2"}, script, 1)
-                  .contains(pair + " fail missing VM"));
+  EXPECT_TRUE(
+      verdicts({"--on", "virtual", "--pairs", "--only", "1:refused", "--jobs", "2"}, script, 1)
+          .contains(pair + " fail missing VM"));
   EXPECT_EQ(text_in(cli::array_in(result_, "runs").at(0).as_object(), "verdict"), "pass")
       << "the first fault alone";
-  EXPECT_EQ(verdicts({"-n", "1", "--only", pair}, script, 1), Verdicts{pair + " fail missing VM"});
+  EXPECT_EQ(verdicts({"--on", "virtual", "--only", pair}, script, 1),
+            Verdicts{pair + " fail missing VM"});
 }
 
 TEST_F(FaultSweep, StopsAtItsBudget) {
-  EXPECT_EQ(verdicts({"-n", "1", "--budget", "1ms"}, "failsim node pause node-1", 3), Verdicts());
-  EXPECT_EQ(number_in(result_, "not_run"), 5U);
+  EXPECT_EQ(verdicts(split("--on virtual --kinds refused --budget 1ms"), kPauseAndResume, 3),
+            Verdicts());
+  EXPECT_EQ(number_in(result_, "not_run"), 2U);
 }
 
 TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
@@ -174,8 +190,9 @@ TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
   const std::string out = (base_ / "campaign").string();
   for (const char* index : {"0", "1"}) {
     const Outcome shard = run_program(
-        {scripts + "shard", out, "sweep", "--for", "200ms", "--", "sh", "-c",
-         "failsim node pause node-1 || true"},
+        {scripts + "shard", out, "sweep", "--on", "virtual", "--kinds",
+         "refused,answer-lost,answer-slow,source-dies-before,source-dies-during,quorum-lost", "--",
+         "sh", "-c", "failsim node pause node-1 || true"},
         {{"FAILSIM", FAILSIM_PROGRAM}, {"JOB_COMPLETION_INDEX", index}, {"CAMPAIGN_SHARDS", "2"}});
     ASSERT_EQ(shard.exit, 0) << shard.err;
   }

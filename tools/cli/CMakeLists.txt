@@ -26,6 +26,7 @@ add_library(failsim_cli STATIC
   scenario_runs.cc
   side_by_side.cc
   status_text.cc
+  sweep_options.cc
   targets.cc
   verb.cc
   vm_table.cc
@@ -54,6 +55,7 @@ add_library(failsim_cli STATIC
   commands/quorum_verbs.cc
   commands/remote_verbs.cc
   commands/replay_verbs.cc
+  commands/run_verbs.cc
   commands/scenario_verbs.cc
   commands/shell_verbs.cc
   commands/simulate_verbs.cc

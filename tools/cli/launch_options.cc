@@ -153,7 +153,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.without = arguments.all("--without");
   options.winrm = winrm_asked(arguments);
   options.sandbox_memory = sandbox_memory(arguments);
-  if (arguments.given("--sandbox-memory") && !options.winrm) {
+  if (arguments.given("--sandbox-memory") && !options.winrm && !arguments.given("--script")) {
     fail_usage("--sandbox-memory has no effect without --winrm.", "Add --winrm.");
   }
   options.strict = arguments.flag("--strict");

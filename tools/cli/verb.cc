@@ -279,6 +279,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, fault_verbs());
     append(verbs, fault_inject_verbs());
     append(verbs, sweep_verbs());
+    append(verbs, run_verbs());
     append(verbs, remote_verbs());
     append(verbs, matrix_verbs());
     append(verbs, simulate_verbs());

@@ -156,6 +156,7 @@ std::vector<Verb> object_verbs();
 std::vector<Verb> event_verbs();
 std::vector<Verb> fault_verbs();
 std::vector<Verb> fault_inject_verbs();
+std::vector<Verb> run_verbs();
 std::vector<Verb> sweep_verbs();
 std::vector<Verb> matrix_verbs();
 std::vector<Verb> simulate_verbs();

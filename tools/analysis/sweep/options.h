@@ -1,4 +1,4 @@
-// The options of a fault sweep, as `failsim fault sweep` takes them.
+// The options of `failsim fault sweep` and `failsim run`.
 #pragma once
 
 #include <chrono>
@@ -12,12 +12,35 @@
 
 namespace failsim::cli::sweep {
 
+// This is the value of one --answer: TEXT, or PROMPT=TEXT.
+struct PromptAnswer {
+  // It answers every prompt that contains this, in any letter case. If this is empty, it answers
+  // one prompt that no other answer names, in the order of the options, and the last one repeats.
+  std::string prompt;
+  std::string text;
+};
+
+// This is the PowerShell file of --script.
+struct ScriptOptions {
+  fs::path file;  // The path is as it was typed.
+  std::vector<std::string> arguments;
+  std::string run_on;  // It is a node, or empty for a management computer.
+  std::uint64_t sandbox_memory = 0;
+  bool is_strict = false;
+};
+
 struct Options {
   using Milliseconds = std::chrono::milliseconds;
 
+  // The program is either a command or a script.
   std::vector<std::string> command;
+  std::optional<ScriptOptions> script;
+  std::vector<PromptAnswer> answers;
+
   // Creates and starts a cluster whose nodes intercept requests. It must end with this process.
-  std::function<void(const ClusterDirectory&)> launch;
+  // A virtual cluster starts at the given Unix time.
+  std::function<void(const ClusterDirectory&, std::int64_t start_time_ns)> launch;
+  bool is_virtual = false;
   // If this is set, the sweep runs a single cluster there instead of in a temporary directory.
   std::optional<ClusterDirectory> directory;
   std::string setup;  // a shell command, or empty
@@ -27,12 +50,17 @@ struct Options {
   std::vector<std::string> checks;  // shell commands
   bool reruns = false;
 
-  std::optional<Milliseconds> timeout;  // The command has to end within this time.
+  std::optional<Milliseconds> timeout;  // The program has to end within this time.
   Milliseconds fault_duration{0};
-  Milliseconds time_limit{0};  // This limits requests and the wait for a stable cluster.
+  bool is_fault_duration_given = false;  // If it is not, a kind of fault may choose its own.
+  Milliseconds time_limit{0};            // This limits requests and the wait for a stable cluster.
 
+  std::vector<std::string> kinds;  // It is empty for the default kinds.
+  bool interrupts = false;
+  bool runs_twice = false;
   std::vector<std::string> only;  // names of cases
   bool has_pairs = false;
+  bool fails_fast = false;
   std::optional<Milliseconds> budget;
   std::size_t jobs = 1;
   std::uint64_t shard = 1;
@@ -40,6 +68,10 @@ struct Options {
 
   fs::path runs;       // where the directory of the report is created
   std::string replay;  // the words that follow `--only CASE` in the command that repeats a run
+  // This is the directory of an earlier report, whose baseline is used if it is still valid.
+  std::optional<fs::path> recorded;
+  std::string imported;  // This is the text of the imported files.
+  std::string build;     // This identifies the build of failsim.
 };
 
 }  // namespace failsim::cli::sweep

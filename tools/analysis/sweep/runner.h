@@ -1,44 +1,56 @@
-// Runs the swept command against one cluster of real processes, and observes the run.
+// Runs the program against one cluster, on either backend, and observes the run.
 #pragma once
 
-#include <string>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <stop_token>
 #include <vector>
 
-#include "tools/analysis/sweep/cases.h"
+#include "tools/analysis/sweep/driver/time_limit.h"
+#include "tools/analysis/sweep/driver/timed_faults.h"
+#include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/options.h"
 #include "tools/analysis/sweep/run.h"
-#include "tools/scenario/condition.h"
 
 namespace failsim::cli::sweep {
+
+struct RunPlan {
+  Case faults = {};
+  std::vector<TimedFault> timed_faults = {};
+  std::optional<UsualDuration> usual = {};
+  std::chrono::milliseconds delay{0};  // The cluster is idle for this long before the run.
+  // A stop kills the program. The run is then returned at once, without its end state.
+  std::stop_token stop = {};
+  std::function<void(std::string_view)> on_output = {};
+};
 
 // One thread at a time may use it. Its methods throw a Failure if the cluster cannot be used.
 class Runner {
  public:
-  // Starts the cluster, runs the set-up command and saves a snapshot. Its files are in `folder`. It
-  // forks, so the process must have no other threads yet. `options` must outlive the runner.
-  Runner(const Options& options, const fs::path& folder);
+  // Runs the set-up command on the cluster, and saves a snapshot. The runner keeps its files in
+  // `folder`. `options` and the calling thread must outlive the runner.
+  Runner(const Options& options, const ClusterDirectory& directory, const fs::path& folder);
 
-  // Resets the cluster and runs the command. `baseline` is null for the first run.
-  Run run(const Case& faults, const Run* baseline);
-  // Runs the command again without faults, on the cluster as the last run has left it.
-  Run run_again(const Run& baseline);
+  // These two fill in an empty `run`, which keeps the program's output even after a Failure. The
+  // first resets the cluster. The second continues with the cluster and the files of `previous`.
+  void run(const RunPlan& plan, Run& run);
+  void run_again(const RunPlan& plan, const Run& previous, Run& run);
 
-  const ClusterDirectory& directory() const { return client_.directory(); }
+  void check(const TimedFault& fault) { check_timed_fault(client_, fault); }
   bool has_cluster() const { return client_.directory().supervised().has_value(); }
 
  private:
-  void run_setup();
-  Run execute(const Case& faults, const Run* baseline);
-  std::vector<json::object> new_events();
-  void observe_end(Run& run, std::uint64_t first_event);
-  void run_user_checks(Run& run, std::uint64_t first_event);
-  scenario::Condition condition_of(const std::string& text) const;
+  void execute(const RunPlan& plan, bool keeps_files, Run& run);
+  std::uint64_t newest_event();
+  std::string wait_until_idle();
+  void observe(Run& run, std::uint64_t since);
 
   const Options& options_;
+  const fs::path folder_;
   Client client_;
   Environment environment_;
-  std::uint64_t saved_event_ = 0;  // the last event in the snapshot
-  std::uint64_t last_event_ = 0;   // the last event that was read since the reset
+  std::unique_ptr<Program> program_;
   std::optional<EndState> start_;  // It is the same after every reset.
 };
 

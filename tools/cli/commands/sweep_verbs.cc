@@ -1,155 +1,73 @@
 // The command `fault sweep`.
-#include <algorithm>
-#include <array>
+#include <boost/algorithm/string/split.hpp>
+#include <boost/algorithm/string/trim.hpp>
 
 #include "cluster/base/units.h"
-#include "tools/analysis/sweep/report.h"
+#include "tools/analysis/sweep/report/report.h"
+#include "tools/analysis/sweep/report/text.h"
 #include "tools/analysis/sweep/sweep.h"
-#include "tools/cli/import_option.h"
-#include "tools/cli/launch_options.h"
-#include "tools/cli/verb.h"
+#include "tools/cli/sweep_options.h"
 
 namespace failsim::cli {
 namespace {
 
 constexpr std::uint64_t kMostSweepJobs = 64;
 
-// The options of `up` that describe the cluster of a sweep.
-std::vector<Argument> sweep_cluster_arguments() {
-  constexpr std::string_view kShared[] = {"--import", "-n,--nodes",  "--sites",   "--networks",
-                                          "--name",   "--set",       "--profile", "--node-memory",
-                                          "--strict", "--realistic", "--s2d"};
-  std::vector<Argument> arguments = up_arguments();
-  std::erase_if(arguments,
-                [&](const Argument& one) { return std::ranges::count(kShared, one.name) == 0; });
-  return arguments;
-}
-
-// The arguments that decide how a run goes. The command that repeats a run has them, too.
-std::vector<Argument> sweep_run_arguments() {
-  std::vector<Argument> arguments = sweep_cluster_arguments();
-  arguments.insert(
-      arguments.end(),
-      {flag("--winrm", "Serve WinRM, and give the command an Ansible inventory"),
-       sandbox_memory_option(),
-       option("--setup", "COMMAND",
-              "A shell command that prepares the cluster once, before all runs"),
-       repeated_option("--expect", "CONDITION",
-                       "A condition that must be true at the end of every run; may be repeated"),
-       repeated_option("--always", "CONDITION",
-                       "A condition that must be true throughout every run; may be repeated"),
-       repeated_option(
-           "--check", "COMMAND",
-           "A shell command that must exit with 0 at the end of every run; may be repeated"),
-       flag("--rerun",
+std::vector<Argument> sweep_arguments() {
+  return program_arguments(
+      {flag("--rerun",
             "If the command fails, run it again without faults, and check that it repairs the "
             "cluster"),
-       option("--timeout", "DURATION",
-              "The time limit of the command (default: 5 minutes for the baseline, then three "
-              "times the baseline plus 30 s plus --for)"),
-       option("--for", "DURATION",
-              "How long a node stays dead, quorum is lost, or a slow answer takes", "3s")});
-  return arguments;
-}
-
-std::vector<Argument> sweep_arguments() {
-  std::vector<Argument> arguments = {
-      repeated_positional(kCommandArgument, "The command and its arguments, after `--`")};
-  for (const Argument& argument : sweep_run_arguments()) arguments.push_back(argument);
-  arguments.insert(
-      arguments.end(),
-      {repeated_option(
+       repeated_option("--kinds", "FAULTS",
+                       "Try only these kinds of faults, separated by commas, such as "
+                       "read-fails,node-never-returns"),
+       flag("--interrupt", "Also kill the program after each change, and run it again"),
+       flag("--twice", "Also run two copies of the program at once"),
+       repeated_option(
            "--only", "CASE",
            "Run only this case, such as pauseNode/HV02:refused or 3:refused; may be repeated"),
+       option("--baseline", "DIR",
+              "Use the baseline of this report if nothing has changed since, and compare the "
+              "requests of each run with the recorded ones"),
+       flag("--fail-fast", "Start no run after the first one that fails"),
        flag("--pairs", "After the single faults, add a second fault to each run that passed"),
        option("--budget", "DURATION",
               "Start no run after this time. The most different cases run first"),
        option("--jobs", "COUNT", "The number of clusters that run cases in parallel", "1"),
        option("--shard", "I/N", "Divide the cases into N shards, and run only shard number I"),
        repeated_option("--merge", "FILE",
-                       "Run nothing, but merge the JSON output of shards; repeat it for each"),
-       option("--report", "DIR", "The folder in which the report's directory is created", "runs")});
-  return arguments;
+                       "Run nothing, but merge the JSON output of shards; repeat it for each")});
 }
 
-std::string replay_words(const Context& context, const Arguments& arguments) {
-  std::string words;
-  if (!context.options().directory.empty())
-    words = "--dir " + shell_word(context.options().directory) + " ";
-  for (const Argument& argument : sweep_run_arguments()) {
-    const std::string name = argument.name.substr(argument.name.find("--"));
-    if (!arguments.given(name)) continue;
-    if (argument.kind == Argument::Kind::kFlag) {
-      words += name + " ";
-      continue;
-    }
-    for (const std::string& value : arguments.all(name))
-      words += name + " " + shell_word(value) + " ";
+std::vector<std::string> kinds_asked_for(const Arguments& arguments) {
+  std::vector<std::string> kinds;
+  for (const std::string& list : arguments.all("--kinds")) {
+    std::vector<std::string> names;
+    boost::split(names, list, [](char c) { return c == ','; });
+    for (const std::string& name : names) kinds.push_back(boost::trim_copy(name));
   }
-  words += "--";
-  for (const std::string& word : arguments.all(kCommandArgument)) words += " " + shell_word(word);
-  return words;
-}
-
-std::chrono::milliseconds sweep_time(const Arguments& arguments, const std::string& option,
-                                     Duration most) {
-  const Duration time = arguments.duration(option);
-  if (time >= kMillisecond && time <= most) return std::chrono::milliseconds(time / kMillisecond);
-  fail_usage(option + " must be between 1 ms and " +
-                 show_duration_ms(static_cast<std::uint64_t>(most / kMillisecond)) + ".",
-             "");
-}
-
-// Every cluster has the same seed, so the IDs in requests are the same in every run.
-std::function<void(const ClusterDirectory&)> sweep_launcher(Context& context, Arguments arguments) {
-  std::optional<whatif::ClusterFile> file;
-  if (arguments.given("--import")) file = file_to_import(context, arguments);
-  if (!arguments.given("--name")) arguments.set("--name", {file ? file->name : "failsim"});
-  if (arguments.given("--winrm")) arguments.set("--winrm", {"0"});
-  arguments.set("--seed", {"1"});
-  LaunchOptions launch = launch_options(context, arguments);
-  launch.intercepts = true;
-  return [&context, file, launch](const ClusterDirectory& directory) mutable {
-    launch.directory = directory;
-    if (file) return import_cluster(context, *file, launch, Life::kUntilCallerEnds);
-    launch_in_background(launch, Life::kUntilCallerEnds);
-  };
+  return kinds;
 }
 
 sweep::Options sweep_options(Context& context, const Arguments& arguments) {
-  sweep::Options options;
-  options.command = arguments.all(kCommandArgument);
-  if (options.command.empty()) {
-    fail_usage(
-        "`failsim fault sweep` needs a command after `--`.",
-        "Write it like: failsim fault sweep --import cluster.yaml -- pwsh ./Patch-Cluster.ps1");
-  }
-  options.setup = arguments.text("--setup");
-  options.expect = arguments.all("--expect");
-  options.always = arguments.all("--always");
-  options.checks = arguments.all("--check");
+  sweep::Options options = program_options(context, arguments, "fault sweep");
   options.reruns = arguments.flag("--rerun");
-  if (arguments.given("--timeout"))
-    options.timeout = sweep_time(arguments, "--timeout", kMaximumDuration);
-  if (arguments.given("--budget"))
-    options.budget = sweep_time(arguments, "--budget", kMaximumDuration);
-  options.fault_duration = sweep_time(arguments, "--for", kHour);
-  options.time_limit = context.options().time_limit;
+  options.kinds = kinds_asked_for(arguments);
+  options.interrupts = arguments.flag("--interrupt");
+  options.runs_twice = arguments.flag("--twice");
   options.only = arguments.all("--only");
   options.has_pairs = arguments.flag("--pairs");
+  options.fails_fast = arguments.flag("--fail-fast");
+  if (arguments.given("--baseline")) options.recorded = arguments.text("--baseline");
+  if (arguments.given("--budget"))
+    options.budget = sweep_time(arguments, "--budget", kMaximumDuration);
   options.jobs = arguments.count("--jobs", 1, kMostSweepJobs);
   if (arguments.given("--shard")) std::tie(options.shard, options.shards) = shard_in(arguments);
   if (arguments.given("--shard") && arguments.given("--only"))
     fail_usage("--only and --shard both choose cases.", "Give one of them.");
-  if (!context.options().directory.empty()) {
-    if (options.jobs > 1)
-      fail_usage("--dir is the directory of one cluster, but --jobs needs several.",
-                 "Leave out one of them.");
-    options.directory = context.directory();
-  }
-  options.runs = arguments.text("--report");
-  options.replay = replay_words(context, arguments);
-  options.launch = sweep_launcher(context, arguments);
+  if (options.directory && options.jobs > 1)
+    fail_usage("--dir is the directory of one cluster, but --jobs needs several.",
+               "Leave out one of them.");
   return options;
 }
 
@@ -160,24 +78,43 @@ json::object merged_sweep(const Arguments& arguments) {
     fail_usage("--merge runs nothing, so it takes no " + name + ".",
                "Write it like: failsim fault sweep --merge 1.json --merge 2.json");
   }
-  return sweep::write_report(sweep::merge_results(arguments.all("--merge")),
-                             arguments.text("--report"), {});
+  return sweep::write_merged_report(arguments.all("--merge"), arguments.text("--report"));
+}
+
+std::string replay_sentence(const std::string& name, const json::value& replayed) {
+  if (replayed.is_null())
+    return "The recorded sweep has no request log of " + name + " to compare with.";
+  const std::string start = "The replay of " + name;
+  if (!replayed.at("is_identical").as_bool())
+    return start + " differs from the recorded run: " + sweep::text_at(replayed, "difference") +
+           ".";
+  return start + (replayed.at("with_times").as_bool()
+                      ? " sent the same requests at the same times."
+                      : " asked for the same changes in the same order.");
+}
+
+void print_sweep(Output& output, const json::object& result) {
+  for (const std::string& line : sweep::summary_lines(result)) output.line(line);
+  for (const json::value& run : result.at("runs").as_array()) {
+    if (const json::value* replayed = run.as_object().if_contains("replayed"))
+      output.line(replay_sentence(sweep::text_at(run, "case"), *replayed));
+  }
 }
 
 int run_fault_sweep(Context& context, const Arguments& arguments) {
-  Output& output = context.output();
-  const json::object result =
+  auto [result, failure] =
       arguments.given("--merge")
-          ? merged_sweep(arguments)
-          : sweep::run_sweep(sweep_options(context, arguments),
-                             [&output](const std::string& line) { output.message(line); });
-  if (context.json()) {
-    output.data(result);
-  } else {
-    output.line(sweep::baseline_sentence(result));
-    for (const std::string& line : sweep::summary_lines(result)) output.line(line);
-    output.message("The report is " + text_in(result, "report") + ": open it in a browser.");
+          ? sweep::SweepEnd{merged_sweep(arguments)}
+          : sweep::run_sweep(sweep_options(context, arguments), !context.json());
+  if (!context.json()) print_sweep(context.output(), result);
+  const std::string report =
+      "The report is " + sweep::text_at(result, "report") + ": open it in a browser.";
+  if (failure) {
+    failure->error.next += (failure->error.next.empty() ? "" : " ") + report;
+    throw Failure(*failure);
   }
+  if (context.json()) context.output().data(result);
+  context.output().message(report);
   return sweep::exit_code_of(result);
 }
 
@@ -188,7 +125,7 @@ std::vector<Verb> sweep_verbs() {
            "Find out where your own script breaks: run it once for each of its requests and each "
            "fault (see docs/how-to/sweep.md)",
            sweep_arguments(),
-           "  failsim fault sweep --import cluster.yaml -- pwsh ./Patch-Cluster.ps1\n"
+           "  failsim fault sweep --import cluster.yaml --script Patch-Cluster.ps1\n"
            "  failsim fault sweep --setup 'failsim vm create web --start' --rerun -- ./move.sh\n"
            "  failsim fault sweep --import cluster.yaml --winrm --budget 10m -- ansible-playbook "
            "patch.yaml\n"

@@ -104,7 +104,7 @@ const ClusterState* VirtualObserver::state_of(NodeId node) const {
 model::Snapshot VirtualObserver::snapshot_for(const Field& field) const {
   const bool is_ticking = field.property != nullptr && field.property->is_ticking;
   live_ = is_ticking ? transfers_in(world_, *state()) : model::LiveReports();
-  return {.state = *state(), .live = &live_, .clock_ns = sim::kWallTimeOrigin + world_.now()};
+  return {.state = *state(), .live = &live_, .clock_ns = world_.wall_time()};
 }
 
 NodeStatus VirtualObserver::status_of(NodeId node) const {

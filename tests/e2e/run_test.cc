@@ -1,0 +1,77 @@
+// Tests `failsim run`.
+#include "tests/e2e/sweep_fixture.h"
+
+namespace failsim::test {
+namespace {
+
+class SingleRun : public FaultSweep {
+ protected:
+  // Returns the standard output. The cluster is virtual, and has a VM on node-2.
+  std::string run_once(const std::string& options, const std::string& script, int exit) {
+    const Outcome outcome = shell(
+        "failsim run --on virtual --setup 'failsim vm create web --modelled --memory 16MiB --owner "
+        "node-2 --start' " +
+        options + " -- sh -c '" + script + "'");
+    EXPECT_EQ(outcome.exit, exit) << outcome.out << outcome.err;
+    result_ = cli::parse_object(outcome.out).value_or(json::object());
+    return outcome.out;
+  }
+};
+
+TEST_F(SingleRun, PassesOnTheOutputAndExitCodeOfACommandWithoutRequests) {
+  const std::string text = run_once("", "echo hello; sleep 90; exit 7", 7);
+  EXPECT_TRUE(text.starts_with("hello\n\nThe command exited with 7 after 1 min 30 s")) << text;
+  EXPECT_PRED2(includes_text, report_file("report.html"), "hello");
+  run_once("", "true", 0);
+  run_once("--timeout 1s", "sleep 2", 124);
+}
+
+TEST_F(SingleRun, NamesTheRequestThatCausedAnOutage) {
+  run_once("-o json", "failsim node kill node-2; sleep 10; failsim node start node-2", 1);
+  EXPECT_EQ(result_.at("outcome"), "harm");
+  const json::value& incident = result_.at("account").at("incidents").at(0);
+  EXPECT_EQ(incident.at("cause").at("text"), "The program killed node-2. [node kill node-2]");
+  EXPECT_EQ(incident.at("affected").at(0).at("name"), "web");
+}
+
+TEST_F(SingleRun, DoesNotTakeTheDrainForTheCauseOfARestart) {
+  EXPECT_PRED2(includes_text,
+               run_once("", "failsim node drain node-2; failsim node restart node-2", 0),
+               "The program restarted node-2. [node restart node-2");
+}
+
+TEST_F(SingleRun, HasAnAccountWithoutQuorum) {
+  run_once("-o json", "failsim node kill node-2 node-3; sleep 10", 1);
+  EXPECT_EQ(result_.at("account").at("condition"), "no-quorum");
+}
+
+TEST_F(SingleRun, InjectsAFaultAtItsTime) {
+  const std::string fault = "-o json --fault 'kill node-2 at=30s for=20s'";
+  run_once(fault, "for i in 1 2 3; do sleep 20; failsim node list | grep -c Down; done; true", 0);
+  EXPECT_EQ(result_.at("output"), "0\n1\n0\n");
+  EXPECT_EQ(result_.at("account").at("incidents").at(0).at("cause").at("kind"), "fault");
+  run_once(fault, "sleep 29", 3);
+  EXPECT_EQ(result_.at("check"), "missed");
+  for (const char* bad : {"'kil node-2'", "'kill node-2 at=noon'", "1:refused --fault 2:refused"})
+    run_once(std::string("--fault ") + bad, "true", 64);
+}
+
+TEST_F(SingleRun, TakesTheCaseOfASweep) {
+  run_once("-o json --fault 1:migration-fails", "failsim migrate web --to node-1; true", 1);
+  EXPECT_EQ(result_.at("case"), "migrate/web:migration-fails");
+  EXPECT_EQ(result_.at("outcome"), "false-success");
+}
+
+TEST_F(SingleRun, WatchesSkippedTimeWithoutChangingTheRun) {
+  const std::string script =
+      "failsim node restart node-3 --delay 20s; sleep 60; failsim migrate web";
+  run_once("--set RebootTime=5000", script, 0);
+  const std::string unwatched = report_file("run-1.requests.json");
+  run_once("--set RebootTime=5000 -o json --always 'count(node(*).running) == 3'", script, 1);
+  EXPECT_EQ(result_.at("check"), "always count(node(*).running) == 3");
+  EXPECT_EQ(report_file("run-1.requests.json"), unwatched);
+}
+
+}  // namespace
+
+}  // namespace failsim::test

@@ -1,0 +1,55 @@
+// Tests the line that repeats a run of a sweep.
+#include "tests/e2e/sweep_fixture.h"
+
+namespace failsim::test {
+namespace {
+
+class SweepReplay : public FaultSweep {
+ protected:
+  // Sweeps a program that counts its runs, and whose pause depends on the environment.
+  void record(const std::string& argument = "") {
+    cli::replace_file(base_ / "lab.yaml", "failsim-cluster: 1\nnodes: {A: {memory: 1GiB}}\n");
+    cli::replace_file(base_ / "job.sh",
+                      "printf . >> count; printf %s \"$1\" > argument; sleep ${PAUSE:-5}\nfailsim "
+                      "group create g; true\n");
+    const Outcome sweep =
+        shell("failsim fault sweep --on virtual --import lab.yaml --only 1:refused -- sh job.sh " +
+              argument + " | sed -n 's/^ *again: //p'");
+    line_ = sweep.out;
+    ASSERT_PRED2(includes_text, line_, "--baseline runs/") << sweep.err;
+  }
+
+  // Returns all output of the pasted line.
+  std::string replay(const std::string& before, std::size_t expected_runs) const {
+    const Outcome outcome = shell("rm count argument; " + before + "; " + line_);
+    EXPECT_EQ(outcome.exit, 1) << outcome.out << outcome.err;
+    EXPECT_EQ(cli::read_file(base_ / "count").value().size(), expected_runs);
+    return outcome.out + outcome.err;
+  }
+
+  std::string line_;
+};
+
+TEST_F(SweepReplay, NeedsNoBaselineAndComparesTheRequests) {
+  record("\"a\tb'\\\\ ä\x01!\n\"");
+  EXPECT_PRED2(includes_text, replay("true", 1), "the same requests at the same times");
+  EXPECT_EQ(cli::read_file(base_ / "argument"), "a\tb'\\ ä\x01!\n");
+  const std::string later = replay("export PAUSE=7", 1);
+  EXPECT_PRED2(includes_text, later, "entry 1 was `+5.0");
+  EXPECT_PRED2(includes_text, later, "is now `+7.0");
+}
+
+TEST_F(SweepReplay, SaysWhyItRunsANewBaseline) {
+  record();
+  EXPECT_PRED2(includes_text, replay("echo >> job.sh", 3), "job.sh has changed");
+  EXPECT_PRED2(includes_text, replay("sed -i s/1G/2G/ lab.yaml", 3),
+               "imported cluster has changed");
+  line_.insert(line_.find(" -- "), " --profile 2022");
+  EXPECT_PRED2(includes_text, replay("true", 3), "options or arguments have changed");
+  EXPECT_PRED2(includes_text, replay("truncate -s 99 runs/*/baseline.json", 3), "is damaged");
+  EXPECT_PRED2(includes_text, replay("rm -r runs", 3), "does not exist");
+}
+
+}  // namespace
+
+}  // namespace failsim::test

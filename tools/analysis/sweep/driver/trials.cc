@@ -1,0 +1,132 @@
+#include "tools/analysis/sweep/driver/trials.h"
+
+#include <algorithm>
+#include <sstream>
+
+#include "cluster/base/units.h"
+#include "tools/analysis/sweep/driver/interruption.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+// The second run of a monitor is later by this much, so that the times in its output differ.
+constexpr std::chrono::milliseconds kRealMonitorDelay{1'100};
+constexpr std::chrono::milliseconds kVirtualMonitorDelay =
+    std::chrono::minutes(61) + kRealMonitorDelay;
+
+// Returns the case whose last step has this name.
+const Case& case_ending_with(const std::vector<Case>& cases, const std::string& typed) {
+  const auto found = std::ranges::find_if(
+      cases, [&typed](const Case& one) { return is_named(one.back(), typed); });
+  if (found != cases.end()) return *found;
+  std::vector<std::string> names;
+  names.reserve(cases.size());
+  for (const Case& one : cases) names.push_back(name_of({one.back()}));
+  const std::string near =
+      nearest(typed, std::vector<std::string_view>(names.begin(), names.end()));
+  fail_usage("The program has no case \"" + typed + "\".",
+             !near.empty()   ? "Did you mean \"" + near + "\"?"
+             : names.empty() ? ""
+                             : "A case is written like " + names.front() + ".");
+}
+
+// Harm is certain, even if the run is otherwise incomplete.
+std::optional<Problem> doubt_about(const Run& run, const Judgement& judgement) {
+  if (judgement.outcome == Outcome::kHarm) return std::nullopt;
+  if (!run.missed_fault.empty()) return Problem{"missed", run.missed_fault};
+  if (run.in_progress.empty() || judgement.outcome == Outcome::kHang) return std::nullopt;
+  return Problem{"unfinished", "the cluster did not become idle: " + run.in_progress};
+}
+
+}  // namespace
+
+void check_case_name(const std::string& typed) {
+  std::istringstream steps(typed + "+");
+  for (std::string step; std::getline(steps, step, '+');) {
+    const std::size_t colon = step.rfind(':');
+    if (colon == std::string::npos) {
+      fail_usage("\"" + shortened(typed) + "\" is not a case.",
+                 "A case is written like pauseNode/HV02:refused or 3:refused.");
+    }
+    sweep_fault_named(step.substr(colon + 1));
+  }
+}
+
+Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs) const {
+  const Run& one = run_once({}, first, runs);
+  check_baseline(one);
+  RunPlan plan;
+  if (one.changes.empty() && one.power_actions.empty())
+    plan.delay = options_.is_virtual ? kVirtualMonitorDelay : kRealMonitorDelay;
+  const Run& two = run_once(plan, second, runs);
+  check_baseline(two);
+  Preparation preparation;
+  preparation.baseline = baseline_of(one, two);
+  preparation.usual = {std::max(one.program.duration, two.program.duration),
+                       std::max(one.program.real_duration, two.program.real_duration)};
+  preparation.cases = cases_of(one, two);
+  return preparation;
+}
+
+Case Trials::case_named(const std::string& typed, const Preparation& preparation,
+                        Runner& runner) const {
+  const std::size_t plus = typed.find('+');
+  const Case& first = case_ending_with(preparation.cases, typed.substr(0, plus));
+  if (plus == std::string::npos) return first;
+  std::list<Run> runs;
+  const std::vector<Case> pairs =
+      cases_after(first, run_once({.faults = first, .usual = preparation.usual}, runner, runs));
+  return case_ending_with(pairs, typed.substr(plus + 1));
+}
+
+Trial Trials::perform(RunPlan plan, const Preparation* preparation, Runner& runner,
+                      std::list<Run>& runs) const {
+  const auto began = std::chrono::steady_clock::now();
+  Trial trial{.faults = plan.faults};
+  try {
+    run_and_judge(std::move(plan), preparation, runner, runs, trial);
+  } catch (const Failure& failure) {
+    if (stop_.stop_requested()) throw Interrupted();
+    if (!runner.has_cluster()) throw;
+    trial.doubt = {"error", "the run could not be observed: " + failure.error.message};
+  }
+  trial.runs = addresses_of(runs);
+  trial.elapsed = std::chrono::duration_cast<std::chrono::milliseconds>(
+      std::chrono::steady_clock::now() - began);
+  return trial;
+}
+
+void Trials::run_and_judge(RunPlan plan, const Preparation* preparation, Runner& runner,
+                           std::list<Run>& runs, Trial& trial) const {
+  if (preparation != nullptr) plan.usual = preparation->usual;
+  const Run& run = run_once(plan, runner, runs);
+  trial.judgement = preparation == nullptr ? judge_alone(run) : judge(preparation->baseline, run);
+  trial.doubt = doubt_about(run, trial.judgement);
+  const bool runs_again =
+      interrupts(plan.faults) || (options_.reruns && needs_rerun(trial.judgement));
+  if (preparation == nullptr || trial.doubt || !run.end || !runs_again) return;
+  plan.faults.clear();
+  const Run& again = run_once(plan, runner, runs, &run);
+  trial.judgement = judge(preparation->baseline, run, again);
+  trial.doubt = doubt_about(again, trial.judgement);
+}
+
+const Run& Trials::run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
+                            const Run* previous) const {
+  plan.stop = stop_;
+  Run& run = runs.emplace_back();
+  previous == nullptr ? runner.run(plan, run) : runner.run_again(plan, *previous, run);
+  if (stop_.stop_requested()) throw Interrupted();
+  return run;
+}
+
+// A run whose program never started has nothing to show.
+std::vector<const Run*> addresses_of(const std::list<Run>& runs) {
+  std::vector<const Run*> addresses;
+  for (const Run& run : runs) {
+    if (run.ended_ns != 0) addresses.push_back(&run);
+  }
+  return addresses;
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,45 @@
+// The steps that a sweep and a single run share: the baselines, and running and judging one case.
+#pragma once
+
+#include <list>
+#include <stop_token>
+#include <string>
+
+#include "tools/analysis/sweep/replay/recorded_sweep.h"
+#include "tools/analysis/sweep/report/report.h"
+#include "tools/analysis/sweep/runner.h"
+
+namespace failsim::cli::sweep {
+
+// Throws a usage error unless the text has the form of a case, with known kinds of faults.
+void check_case_name(const std::string& typed);
+
+// Each method appends its runs to `runs`, also if it then throws a Failure or Interrupted.
+class Trials {
+ public:
+  // `options` must outlive this object.
+  Trials(const Options& options, std::stop_token stop)
+      : options_(options), stop_(std::move(stop)) {}
+
+  // Runs the program once on each runner without faults. They may be the same runner.
+  Preparation prepare(Runner& first, Runner& second, std::list<Run>& runs) const;
+  // Finding the second fault of a pair takes a run with the first.
+  Case case_named(const std::string& typed, const Preparation& preparation, Runner& runner) const;
+  // Without a preparation, the run is judged alone. The result refers to `runs`. A Failure only
+  // makes it inconclusive, unless the cluster is gone.
+  Trial perform(RunPlan plan, const Preparation* preparation, Runner& runner,
+                std::list<Run>& runs) const;
+
+ private:
+  const Run& run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
+                      const Run* previous = nullptr) const;
+  void run_and_judge(RunPlan plan, const Preparation* preparation, Runner& runner,
+                     std::list<Run>& runs, Trial& trial) const;
+
+  const Options& options_;
+  const std::stop_token stop_;
+};
+
+std::vector<const Run*> addresses_of(const std::list<Run>& runs);
+
+}  // namespace failsim::cli::sweep

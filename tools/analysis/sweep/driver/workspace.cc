@@ -1,0 +1,94 @@
+#include "tools/analysis/sweep/driver/workspace.h"
+
+#include <cstdlib>
+#include <iostream>
+
+#include <unistd.h>
+
+#include "cluster/base/unicode.h"
+#include "node/api/interception.h"
+#include "tools/analysis/sweep/program/host_protection.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/script_program.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+// Checks what would otherwise fail only after all the runs.
+void check_places(const Options& options) {
+  fs::path existing = fs::absolute(options.runs);
+  std::error_code absent;
+  while (!fs::exists(existing, absent)) existing = existing.parent_path();
+  if (!fs::is_directory(existing) || ::access(existing.c_str(), W_OK) != 0) {
+    fail_usage("The report cannot be written in " + existing.string() + ".",
+               "Choose a writable directory with --report.");
+  }
+  const fs::path runs = fs::weakly_canonical(fs::absolute(options.runs));
+  if (options.directory &&
+      *runs.lexically_relative(fs::weakly_canonical(options.directory->path())).begin() != "..") {
+    fail_usage("The report cannot be inside --dir, which is removed after the sweep.",
+               "Choose another --report.");
+  }
+  if (options.directory && fs::exists(options.directory->path(), absent)) {
+    fail(Code::kAlreadyExists,
+         "A sweep creates its own cluster and removes it afterwards, but " +
+             options.directory->path().string() + " exists.",
+         "Leave out --dir, or name a new directory.");
+  }
+}
+
+void put_failsim_on_path() {
+  const char* const path = std::getenv("PATH");
+  const std::string folder = fs::read_symlink("/proc/self/exe").parent_path().string();
+  // It goes last, so that it hides none of the user's programs if it is /usr/bin.
+  ::setenv("PATH", ((path == nullptr ? "/usr/bin:/bin" : path) + (":" + folder)).c_str(), 1);
+}
+
+fs::path guarded_scratch_folder(const Options& options) {
+  std::string folder = (fs::absolute(fs::temp_directory_path()) / "failsim-sweep-XXXXXX").string();
+  if (::mkdtemp(folder.data()) == nullptr)
+    fail_errno("Creating " + folder + " failed", "Set TMPDIR to a writable directory.");
+  continue_under_guard([&] {
+    std::error_code error;
+    fs::remove_all(folder, error);
+    if (!error && options.directory) fs::remove_all(options.directory->path(), error);
+    if (error)
+      std::cerr << "failsim: The sweep's clusters could not be removed: " << error.message()
+                << ".\n";
+  });
+  return folder;
+}
+
+}  // namespace
+
+void check_before_start(const Options& options) {
+  put_failsim_on_path();
+  check_places(options);
+  if (options.script) return check_script(options);
+  check_program(options.command.front());
+}
+
+std::list<Runner> start_runners(const Options& options, std::int64_t start_time_ns) {
+  set_user_agent(node::kSweepUserAgent);
+  const fs::path scratch = guarded_scratch_folder(options);
+  // Unlike the progress, these warnings are also printed with --output json.
+  for (const std::string& warning : protect_host(options, scratch / "bin"))
+    std::cerr << as_lines(warning) << '\n';
+
+  // A launch forks, so all launches precede the runners, which may start threads.
+  std::list<std::pair<ClusterDirectory, fs::path>> clusters;
+  for (std::size_t job = 1; job <= options.jobs; ++job) {
+    // Each cluster has a state directory of its own. The program then finds no other cluster, and
+    // the user's commands in other terminals do not find this one.
+    const fs::path folder = scratch / std::to_string(job);
+    make_directories(folder);
+    ::setenv("XDG_STATE_HOME", folder.c_str(), 1);
+    clusters.emplace_back(options.directory.value_or(ClusterDirectory(folder / "cluster")), folder);
+    options.launch(clusters.back().first, start_time_ns);
+  }
+  std::list<Runner> runners;
+  for (const auto& [directory, folder] : clusters) runners.emplace_back(options, directory, folder);
+  return runners;
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,89 @@
+#include "tools/analysis/sweep/run_account.h"
+
+#include <algorithm>
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include "cluster/base/unicode.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr const char* kOperatorInAccount = "An operator";
+
+bool is_named_by_cause(const incident::Incident& incident, const std::string& object) {
+  const std::string text = failsim::folded(incident.cause.text);
+  const std::string word = " " + failsim::folded(object);
+  return text.find(word + " ") != std::string::npos || text.find(word + ".") != std::string::npos;
+}
+
+// The incident of a stop can begin earlier, with the node's drain, or later, after a delay.
+const Request* stop_behind(const incident::Incident& incident, std::int64_t time_ns,
+                           const Run& run) {
+  const Duration length =
+      (incident.end_ns != 0 ? incident.end_ns : present_of(*run.evidence)) - incident.start_ns;
+  const Request* found = nullptr;
+  for (const Request& action : run.power_actions) {
+    if (action.time_ns > time_ns + length) break;
+    if (action.operation == "startNode" || action.status / 100 == 4 ||
+        !is_named_by_cause(incident, action.node))
+      continue;
+    found = &action;
+    if (action.answered_ns >= time_ns) break;
+  }
+  return found;
+}
+
+// Prefers a request that was being served at `time_ns`, and then the latest for the same object.
+const Request* request_behind(const incident::Incident& incident, std::int64_t time_ns,
+                              const Run& run) {
+  for (const char* verb : {" killed ", " turned off ", " stopped ", " restarted "}) {
+    if (incident.cause.text.find(std::string(kOperatorInAccount) + verb) == std::string::npos)
+      continue;
+    if (const Request* stop = stop_behind(incident, time_ns, run)) return stop;
+  }
+  const Request* best = nullptr;
+  std::tuple<bool, bool, std::int64_t> best_rank;
+  for (const auto* requests : {&run.changes, &run.power_actions}) {
+    for (const Request& request : *requests) {
+      if (request.time_ns > time_ns || request.status / 100 == 4) continue;
+      const bool is_being_served = request.answered_ns >= time_ns;
+      const bool is_named = std::ranges::any_of(request.objects, [&](const std::string& object) {
+        return is_named_by_cause(incident, object);
+      });
+      const std::tuple rank(is_being_served, is_named, request.time_ns);
+      if ((!is_being_served && !is_named) || (best != nullptr && rank < best_rank)) continue;
+      best = &request;
+      best_rank = rank;
+    }
+  }
+  return best;
+}
+
+// Returns "Patch.ps1:12, Restart-Computer", or "node kill HV02".
+std::string place_of_cause(const Request& request) {
+  const Origin& origin = request.origin;
+  const std::string& what = origin.cmdlet.empty() ? request.title : origin.cmdlet;
+  if (origin.script.empty()) return what;
+  return origin.script.substr(origin.script.find_last_of("/\\") + 1) + ":" +
+         std::to_string(origin.line) + ", " + what;
+}
+
+}  // namespace
+
+incident::Account account_of_run(const Run& run) {
+  // The times of an account include `time advance`.
+  const std::int64_t advanced = run.start.cluster.cluster().passed_ns();
+  incident::Account account = incident::account_of(*run.evidence, run.began_ns + advanced);
+  for (incident::Incident& incident : account.incidents) {
+    std::string& text = incident.cause.text;
+    const std::int64_t time_ns = incident.start_ns - advanced;
+    if (time_ns < run.began_ns || text.find(kOperatorInAccount) == std::string::npos) continue;
+    const Request* const request = request_behind(incident, time_ns, run);
+    boost::replace_all(text, kOperatorInAccount, "The program");
+    if (request != nullptr) text += " [" + place_of_cause(*request) + "]";
+  }
+  return account;
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,114 @@
+#include "tools/analysis/sweep/single_run.h"
+
+#include <algorithm>
+
+#include <boost/algorithm/string/join.hpp>
+
+#include "node/incident/render.h"
+#include "tools/analysis/sweep/driver/interruption.h"
+#include "tools/analysis/sweep/driver/trials.h"
+#include "tools/analysis/sweep/driver/workspace.h"
+#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/replay/replay_line.h"
+#include "tools/analysis/sweep/replay/request_log.h"
+#include "tools/analysis/sweep/run_account.h"
+#include "tools/backend/birth.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr int kExitOfInconclusiveRun = 3;
+
+bool is_name_of_case(const std::string& text) {
+  return text.find(':') != std::string::npos && text.find(' ') == std::string::npos;
+}
+
+int exit_code_of_run(const Trial& trial, const json::object& row) {
+  if (trial.runs.empty()) return kExitOfInconclusiveRun;
+  const ProgramEnd& end = trial.runs.back()->program;
+  if (end.exit.value_or(0) != 0) return *end.exit;
+  if (end.stopped == StopReason::kTimeLimit) return kExitTimeout;
+  if (row.at("verdict") == "fail") return kExitFailed;
+  return row.at("verdict") == "pass" && end.exit ? 0 : kExitOfInconclusiveRun;
+}
+
+// The account of a rerun also covers the run before it.
+json::value account_of_trial(const Trial& trial) {
+  if (trial.runs.empty() || !trial.runs.back()->evidence) return nullptr;
+  Run whole = *trial.runs.front();
+  if (const Run* again = trial.runs.back(); trial.runs.size() > 1) {
+    whole.evidence = again->evidence;
+    std::ranges::copy(again->changes, std::back_inserter(whole.changes));
+    std::ranges::copy(again->power_actions, std::back_inserter(whole.power_actions));
+  }
+  return incident::to_json(account_of_run(whole));
+}
+
+SingleRunEnd report_single_run(const Options& options, const std::vector<std::string>& faults,
+                               Trial trial) {
+  trial.replay = "failsim run ";
+  for (const std::string& fault : faults) trial.replay += "--fault " + pastable_word(fault) + " ";
+  trial.replay += options.replay;
+  if (trial.faults.empty()) {
+    trial.name = faults.empty() ? "run" : boost::join(faults, ", ");
+    trial.when = faults.empty() ? "without faults" : "with " + trial.name;
+  }
+  Report report(options);
+  std::string output;
+  for (const Run* run : trial.runs) output += printable(run->program.output);
+  trial.fields = {
+      {"output", output},
+      {"account", account_of_trial(trial)},
+      {"request_log", save_request_log(report.folder(), 1, request_log_of(trial.runs)).string()}};
+  const json::object row = report.finish_single_run(trial);
+  return {row, exit_code_of_run(trial, row)};
+}
+
+// A case is found, and later judged, with the help of two runs without faults.
+Preparation prepare_for_case(const Options& options, const Trials& trials, Runner& runner) {
+  std::list<Run> runs;
+  try {
+    return trials.prepare(runner, runner, runs);
+  } catch (Failure& failure) {
+    const json::object result = Report(options).finish_without_baseline(
+        addresses_of(runs), Ending::kBaselineFailed, failure.error.message);
+    failure.error.next =
+        "A case needs a baseline. Its output is in " + text_at(result, "report") + ".";
+    throw;
+  }
+}
+
+}  // namespace
+
+SingleRunEnd run_single(const Options& options, const std::vector<std::string>& faults,
+                        const std::function<void(std::string_view)>& on_output) {
+  const bool has_case = std::ranges::any_of(faults, is_name_of_case);
+  if (has_case && faults.size() > 1) {
+    fail_usage("The case of a sweep cannot be combined with another --fault.",
+               "Join two cases with a plus sign, as in 1:refused+2:refused.");
+  }
+  RunPlan plan{.on_output = on_output};
+  for (const std::string& fault : faults)
+    has_case ? check_case_name(fault) : plan.timed_faults.push_back(parse_timed_fault(fault));
+  check_before_start(options);
+
+  std::list<Runner> runners = start_runners(options, default_start_time_ns());
+  Runner& runner = runners.front();
+  for (const TimedFault& fault : plan.timed_faults) runner.check(fault);
+  Interruption interruption;
+  const Trials trials(options, interruption.token());
+  std::list<Run> runs;
+  try {
+    if (!has_case)
+      return report_single_run(options, faults, trials.perform(plan, nullptr, runner, runs));
+    const Preparation preparation = prepare_for_case(options, trials, runner);
+    plan.faults = trials.case_named(faults.front(), preparation, runner);
+    return report_single_run(options, faults, trials.perform(plan, &preparation, runner, runs));
+  } catch (const Interrupted&) {
+    return report_single_run(
+        options, faults,
+        {.runs = addresses_of(runs), .doubt = Problem{"interrupted", "the run was interrupted"}});
+  }
+}
+
+}  // namespace failsim::cli::sweep

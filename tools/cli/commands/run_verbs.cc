@@ -1,0 +1,68 @@
+// The command `run`.
+#include <iostream>
+
+#include "node/incident/phrases.h"
+#include "node/incident/render.h"
+#include "tools/analysis/sweep/report/result.h"
+#include "tools/analysis/sweep/report/text.h"
+#include "tools/analysis/sweep/single_run.h"
+#include "tools/cli/sweep_options.h"
+
+namespace failsim::cli {
+namespace {
+
+std::string duration_sentence(const json::object& run, const sweep::Options& options) {
+  const auto time = [&run](std::string_view key) {
+    return incident::span_text(run.at(key).to_number<Duration>() * kMillisecond);
+  };
+  const json::value& exit = run.at("exit");
+  const std::string text = (options.script ? "The script " : "The command ") +
+                           (exit.is_null() ? "was stopped" : "exited with " + plain(exit)) +
+                           " after " + time("duration_ms");
+  return text + (options.is_virtual
+                     ? " of virtual time, which took " + time("real_ms") + " to simulate."
+                     : ".");
+}
+
+void print_single_run(Output& output, const json::object& run, const sweep::Options& options) {
+  const std::string printed = sweep::text_at(run, "output");
+  if (!printed.empty()) output.line(printed.ends_with('\n') ? "" : "\n");
+  if (const json::object* account = run.at("account").if_object()) {
+    output.line(duration_sentence(run, options));
+    output.line(incident::account_text(*account, 0, SIZE_MAX));
+  }
+  for (const std::string& line : sweep::outcome_lines(run)) output.line(line);
+  output.message("The report is " + sweep::text_at(run, "report") + ": open it in a browser.");
+}
+
+int run_program_once(Context& context, const Arguments& arguments) {
+  const sweep::Options options = program_options(context, arguments, "run");
+  const sweep::SingleRunEnd end =
+      sweep::run_single(options, arguments.all("--fault"), [&context](std::string_view text) {
+        if (!context.json()) std::cout << text << std::flush;
+      });
+  if (context.json()) {
+    context.output().data(end.row);
+  } else {
+    print_single_run(context.output(), end.row, options);
+  }
+  return end.exit;
+}
+
+}  // namespace
+
+std::vector<Verb> run_verbs() {
+  return {{"run",
+           "Run your own script once on a temporary cluster, and show how long it takes and which "
+           "outages it causes (see docs/how-to/run.md)",
+           program_arguments(
+               {repeated_option("--fault", "FAULT",
+                                "A case of a sweep, such as 2:migration-fails, or a fault such as "
+                                "'kill HV02 at=5m for=10m'; a fault may be repeated")}),
+           "  failsim run --import vms.csv --script Patch-Cluster.ps1\n"
+           "  failsim run --import vms.csv --script Patch-Cluster.ps1 --fault 'kill HV02 at=5m'\n"
+           "  failsim run --import vms.csv --on virtual --fault 2:migration-fails -- ./patch.sh\n",
+           run_program_once}};
+}
+
+}  // namespace failsim::cli
