@@ -31,7 +31,7 @@ endfunction()
 # These files take minutes, so the deep run has them on both backends.
 set(long_client_tests
   Clients.ansible Clients.computer_state Clients.documents Clients.model Clients.provisioning Clients.shell Clients.ssh
-  PowerShell.Computer PowerShell.Configuration PowerShell.Export PowerShell.Host PowerShell.HostNetwork
+  PowerShell.CommandTime PowerShell.Computer PowerShell.Configuration PowerShell.Export PowerShell.Host PowerShell.HostNetwork
   PowerShell.Provisioning PowerShell.Realistic PowerShell.Scripts)
 
 # Adds one file of a suite of clients, which the script `run` of the current folder runs on a cluster of its own: a

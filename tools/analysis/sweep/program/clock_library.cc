@@ -17,8 +17,10 @@ fs::path clock_library() {
 
 Environment clock_variables(const fs::path& folder) {
   // The thread pool of .NET would otherwise wait in real time before it adds a thread, and would
-  // spin before it blocks.
+  // spin before it blocks. Diagnostics add threads to watch, and telemetry waits for a real server.
   return {{preload::kClockVariable, folder.string()},
+          {"POWERSHELL_TELEMETRY_OPTOUT", "1"},
+          {"DOTNET_EnableDiagnostics", "0"},
           {"DOTNET_ThreadPool_ForceMinWorkerThreads", "64"},
           {"DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"}};
 }

@@ -21,11 +21,14 @@ bool is_asking(const PipeReader& reader, const std::string& shown) {
          reader.program.starts_with("python");
 }
 
-// PowerShell lists the choices on a line below the question.
-std::string prompt_in(const std::string& shown) {
+// PowerShell lists the choices below the question, on lines that begin with a bracket.
+std::string prompt_in(std::string shown) {
+  if (const std::size_t help = shown.rfind("[?] Help"); help != std::string::npos) {
+    shown.resize(help + 1);
+    for (std::size_t at = 0; (at = shown.rfind('\n')) != std::string::npos && shown[at + 1] == '[';)
+      shown.resize(at);
+  }
   std::string line = last_line_of(shown);
-  if (line.find("[?] Help") != std::string::npos)
-    line = last_line_of(shown.substr(0, shown.rfind('\n')));
   if (line.ends_with(':')) line.pop_back();
   return line;
 }

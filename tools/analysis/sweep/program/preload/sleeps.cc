@@ -79,6 +79,13 @@ FAILSIM_REPLACEMENT unsigned sleep(unsigned seconds) {
   return static_cast<unsigned>(left.tv_sec);
 }
 
+// `sleep infinity` waits here.
+FAILSIM_REPLACEMENT int pause() {
+  if (!is_attached()) return FAILSIM_ORIGINAL(pause)();
+  sleep_until(kLongest);
+  return -1;
+}
+
 FAILSIM_REPLACEMENT int ppoll(pollfd* files, nfds_t count, const timespec* duration,
                               const sigset_t* mask) {
   const auto call = [&](const timespec* real, const sigset_t* during) {
