@@ -54,7 +54,8 @@ class SweepReport : public testing::Test {
                 .doubt = std::move(doubt),
                 .replay = "replay <i>"};
     if (outcome >= Outcome::kFalseSuccess)
-      trial.judgement.problems = {{"check", "<i> broke", "", "", {"Patch.ps1", line, "Reboot"}}};
+      trial.judgement.problems = {
+          {check_, "<i> broke", "", "", {"Patch.ps1", line, "Restart-Computer"}}};
     return report_->add_run(++runs_, trial);
   }
 
@@ -72,6 +73,7 @@ class SweepReport : public testing::Test {
   Options options_;
   sweep::Run run_;
   std::optional<Report> report_;
+  std::string check_ = "quorum";
   std::size_t runs_ = 0;
 };
 
@@ -96,16 +98,20 @@ TEST_F(SweepReport, CountsOutcomesApartAndKeepsTheVerdicts) {
 TEST_F(SweepReport, GroupsRunsByTheirLineAndQuotesIt) {
   for (int i = 0; i < 30; ++i) add(Outcome::kFalseSuccess, 1);
   add(Outcome::kHarm, 1);
-  for (int i = 0; i < 20; ++i) add(Outcome::kHarm, 2);
+  for (int i = 0; i < 19; ++i) add(Outcome::kHarm, 2);
+  check_ = "outage";
+  add(Outcome::kHarm, 2);
   const json::object result = finish();
   std::vector<std::size_t> sizes;
   for (const json::value& finding : result.at("findings").as_array())
     sizes.push_back(finding.at("cases").as_array().size());
   EXPECT_EQ(sizes, (std::vector<std::size_t>{20, 1, 30}));
   EXPECT_PRED2(has, summary(result),
-               "      fault at: Patch.ps1:1 (Suspend-ClusterNode): Suspend-ClusterNode $n\n"
-               "      look at: Patch.ps1:2 (Reboot): Reboot '<i>'\n"
-               "      again: replay <i>\n");
+               "      fault at: Patch.ps1:1: Suspend-ClusterNode $n\n"
+               "      look at: Patch.ps1:2 (Restart-Computer): Reboot '<i>'\n"
+               "      again: replay <i>\n"
+               "      or: <i> broke (pauseNode/A:refused)\n"
+               "      outcome: harm in 20 runs\n");
   EXPECT_LT(summary_lines(result).size(), 30U);
 }
 

@@ -175,7 +175,8 @@ Lanes node_lanes(const incident::History& history, const incident::Blame& blame)
   for (const incident::Suspect& suspect : blame.suspects()) {
     if (suspect.harm != incident::Harm::kEndsProcess) continue;
     for (const auto& [node, until] : suspect.victims) {
-      courses[node].set(suspect.start, NodeCourse::kPower, suspect.is_graceful ? "stop" : "dead");
+      courses[node].set(suspect.start, NodeCourse::kPower,
+                        suspect.is_graceful ? "shutdown" : "dead");
       courses[node].set(until, NodeCourse::kPower, "");
     }
   }
@@ -197,24 +198,27 @@ bool is_still_leaving(const incident::Suspect& suspect, const incident::History&
   return false;
 }
 
-// Every event proves that the cluster had quorum, so only the gaps between events are examined.
+// Every event proves that the cluster had quorum, so only the gaps between events are examined. A
+// returning node votes before it is Up, so each cause explains only the longest of its gaps.
 Lanes quorum_lanes(const Run& run, const incident::History& history, const incident::Blame& blame) {
   constexpr Duration kShortestLoss = 50 * kMillisecond;
   std::set<std::int64_t> times = {run.evidence->now_ns};
-  for (const incident::Suspect& suspect : blame.suspects()) times.insert(suspect.start);
   for (const incident::Record* event : history.events())
     times.insert(history.plain_time(event->wall_time_ns()));
-  Lane lane{"Outages", "cluster"};
+  std::map<const incident::Suspect*, Bar> losses;
   std::int64_t from = run.began_ns;
   for (auto to = times.upper_bound(from); to != times.end(); from = *to++) {
     if (*to - from < kShortestLoss) continue;
-    const std::int64_t middle = history.event_time(from + (*to - from) / 2);
-    const incident::Suspects causes = blame.for_lost_quorum(middle).causes;
-    if (causes.empty() || is_still_leaving(*causes.back(), history, middle)) continue;
-    if (lane.bars.empty() || lane.bars.back().until_ns != from)
-      lane.bars.push_back({from, from, "outage", "no quorum"});
-    lane.bars.back().until_ns = *to;
+    const std::int64_t late = history.event_time(*to - kShortestLoss);
+    const incident::Suspects causes = blame.for_lost_quorum(late).causes;
+    if (causes.empty() || is_still_leaving(*causes.back(), history, late)) continue;
+    const std::int64_t start = std::max(from, causes.back()->start);
+    Bar& longest = losses[causes.back()];
+    if (*to - start > longest.until_ns - longest.from_ns)
+      longest = {start, *to, "outage", "no quorum"};
   }
+  Lane lane{"Outages", "cluster"};
+  for (const auto& [cause, bar] : losses) lane.bars.push_back(bar);
   return lane.bars.empty() ? Lanes() : Lanes{lane};
 }
 

@@ -60,13 +60,16 @@ class MatrixPage {
     if (const std::size_t plus = name.find('+'); plus != std::string::npos) {
       pairs_[{0, escaped(name.substr(0, plus))}] += mark;
     } else if (run.at("at") == "start") {
-      at_start_[{0, escaped(kind)}] += mark;
+      const std::string start = name.substr(0, name.find(':'));
+      const std::size_t slash = start.find('/');
+      const std::string node = slash == std::string::npos ? "" : start.substr(slash + 1);
+      at_start_[{0, escaped(kind)}] += element("span", "named", mark + " " + escaped(node));
     } else if (run.at("at") == "read" && origin.is_null()) {
       at_reads_[{0, escaped(text_at(run, "title"))}] += mark;
     } else if (run.at("at") == "read") {
+      const wording::Detail line = wording::origin_details("", origin).front();
       at_reads_[{number_at(origin, "line"),
-                 escaped(wording::place_text(origin)) + " " +
-                     text_element("code", "aside", text_at(origin, "source"))}] += mark;
+                 escaped(line.text) + " " + text_element("code", "aside", line.code)}] += mark;
     } else if (const auto row = cells_.find(name.substr(0, name.find(':')));
                row != cells_.end() && std::ranges::count(sweep_faults(), kind, &SweepFault::name)) {
       row->second[kind] += mark;
@@ -110,10 +113,11 @@ class MatrixPage {
     return body + warning_cards(result_.at("warnings").as_array());
   }
 
-  std::string finding_card(const Finding& finding) const {
+  std::string finding_card(const Finding& finding, bool is_open) const {
     const json::object& first = *finding.front();
     std::vector<wording::Detail> details = wording::details_of(first);
     std::erase_if(details, [](const wording::Detail& detail) { return detail.label == "why"; });
+    std::ranges::copy(wording::variants_of(finding), std::back_inserter(details));
     std::string others;
     for (auto run = finding.begin() + 1; run != finding.end(); ++run) {
       others += element(
@@ -126,19 +130,25 @@ class MatrixPage {
                           element("ul", "", others));
     }
     const wording::Look& look = wording::look_of(first);
-    return card(look.name, look.words, plain(first.at("problems").at(0)),
-                detail_list(details) + element("div", "links", links));
+    const json::value& problem = first.at("problems").at(0);
+    const std::string place = wording::place_text(first.at("origin"));
+    const std::string heading = text_element("span", "badge", look.words) + " " +
+                                escaped(wording::brief_problem(problem)) + " " +
+                                text_element("span", "aside",
+                                             incident::counted(finding.size(), "run") +
+                                                 (place.empty() ? "" : ", " + place));
+    return element("details", "card " + std::string(look.name),
+                   element("summary", "heading", heading) + detail_list(details) +
+                       element("div", "links", links),
+                   is_open ? " open" : "");
   }
 
   std::string findings() const {
-    constexpr std::size_t kFindingsOpen = 10;
     const std::vector<Finding> all = findings_of(result_);
     if (all.empty()) return "";
-    std::string first = text_element("h2", "", incident::counted(all.size(), "finding"));
-    std::string others;
-    for (std::size_t i = 0; i < all.size(); ++i)
-      (i < kFindingsOpen ? first : others) += finding_card(all[i]);
-    return others.empty() ? first : first + disclosure("More findings", others);
+    std::string body = text_element("h2", "", incident::counted(all.size(), "finding"));
+    for (const Finding& finding : all) body += finding_card(finding, &finding == &all.front());
+    return body;
   }
 
   std::string matrix() const {

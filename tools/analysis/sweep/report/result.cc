@@ -38,13 +38,15 @@ Ending ending_of(const json::object& result) {
 }
 
 std::string finding_key(const json::object& run) {
-  json::array key = {run.at("verdict"), run.at("outcome"), run.at("check")};
+  json::array key = {run.at("verdict"), run.at("outcome")};
+  const std::string request = text_at(run, "blamed");
   if (const json::value& origin = run.at("origin"); !origin.is_null()) {
     key.insert(key.end(), {origin.at("script"), origin.at("line")});
-  } else if (const std::string request = text_at(run, "blamed"); !request.empty()) {
-    key.emplace_back(request.substr(0, request.find_first_of("/@")));
-  } else if (run.at("verdict") == "fail") {
-    key.push_back(run.at("operation"));
+  } else if (!request.empty()) {
+    key.insert(key.end(), {run.at("check"), request.substr(0, request.find_first_of("/@"))});
+  } else {
+    key.push_back(run.at("check"));
+    if (run.at("verdict") == "fail") key.push_back(run.at("operation"));
   }
   return json::serialize(key);
 }

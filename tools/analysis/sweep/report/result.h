@@ -29,8 +29,8 @@ inline constexpr std::array<std::string_view, 6> kEndingNames = {
     "complete", "budget", "fail-fast", "interrupted", "error", "baseline-failed"};
 Ending ending_of(const json::object& result);
 
-// Runs with the same cause form a finding: the same check failed because of the same line of the
-// script, or the same operation if the line is unknown.
+// Runs form a finding if they have the same outcome because of the same line of the script. If the
+// line is unknown, the same check must have failed because of the same operation.
 using Finding = std::vector<const json::object*>;
 std::string finding_key(const json::object& run);
 // Groups the runs that did not pass. The most serious finding comes first.

@@ -133,6 +133,7 @@ std::vector<Entry> collapsed(const std::vector<Entry>& timeline) {
     if (is_new) entries.push_back(entry);
     Entry& first = entries[place->second];
     if (!is_new) first.repeats += entry.repeats;
+    first.text = entry.text;  // The first read of a cmdlet often only finds the cluster.
     first.last_ns = std::max({first.last_ns, entry.time_ns, entry.last_ns});
   }
   return entries;

@@ -116,7 +116,8 @@ std::string outcome_card(const json::object& row) {
       details.push_back({"warning", text_at(warning, "text")});
   }
   std::vector<wording::Detail> more;
-  for (std::size_t i = 1; i < problems.size(); ++i) more.push_back({"also", plain(problems[i])});
+  for (std::size_t i = 1; i < problems.size(); ++i)
+    more.push_back({"also", wording::brief_problem(problems[i])});
   for (const json::value& left : row.at("unfinished").as_array())
     more.push_back({"unfinished", text_at(left, "text")});
   const wording::Look& look = wording::look_of(row);

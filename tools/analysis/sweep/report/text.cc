@@ -32,7 +32,7 @@ void add_detail_lines(const std::vector<wording::Detail>& details, SummaryLines&
 void add_other_problems(const json::object& run, std::size_t most, SummaryLines& lines) {
   const json::array& problems = run.at("problems").as_array();
   for (std::size_t i = 1; i < problems.size() && i <= most; ++i)
-    lines.push_back(indented_line("also: " + plain(problems[i])));
+    lines.push_back(indented_line("also: " + wording::brief_problem(problems[i])));
   if (problems.size() > most + 1)
     lines.back() += " (and " + incident::counted(problems.size() - most - 1, "more problem") + ")";
 }
@@ -43,6 +43,7 @@ void add_finding_lines(const Finding& finding, SummaryLines& lines) {
   lines.push_back(as_one_line(wording::headline(first)));
   add_detail_lines(wording::details_of(first), lines);
   add_other_problems(first, 1, lines);
+  add_detail_lines(wording::variants_of(finding), lines);
   if (!first.at("outcome").is_null()) {
     lines.push_back(indented_line("outcome: " + std::string(wording::look_of(first).words) +
                                   " in " + incident::counted(finding.size(), "run")));

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
-#include "tools/analysis/sweep/report/result.h"
 
 namespace failsim::cli::sweep::wording {
 namespace {
@@ -67,6 +67,11 @@ std::string headline(const json::object& run) {
   return verdict_label(run) + "  " + plain(run.at("problems").at(0));
 }
 
+std::string brief_problem(const json::value& problem) {
+  const std::string text = plain(problem);
+  return text.substr(0, text.find(", and the command exited with 0"));
+}
+
 std::string place_text(const json::value& origin) {
   if (origin.is_null()) return "";
   const std::string script = text_at(origin, "script");
@@ -77,7 +82,10 @@ std::string place_text(const json::value& origin) {
 
 std::vector<Detail> origin_details(const std::string& label, const json::value& origin) {
   if (origin.is_null()) return {};
-  return {{label, place_text(origin), text_at(origin, "source")}};
+  const std::string source = text_at(origin, "source");
+  json::value place = origin;
+  if (source.starts_with(text_at(origin, "cmdlet"))) place.at("cmdlet") = "";
+  return {{label, place_text(place), source}};
 }
 
 std::vector<Detail> details_of(const json::object& run) {
@@ -97,6 +105,17 @@ std::vector<Detail> details_of(const json::object& run) {
         {"why", "", "failsim explain incident " + shell_word(text_at(run, "evidence"))});
   }
   return details;
+}
+
+std::vector<Detail> variants_of(const Finding& finding) {
+  std::vector<Detail> variants;
+  std::set<std::string> checks = {plain(finding.front()->at("check"))};
+  for (const json::object* run : finding) {
+    if (!checks.insert(plain(run->at("check"))).second) continue;
+    variants.push_back(
+        {"or", brief_problem(run->at("problems").at(0)) + " (" + text_at(*run, "case") + ")"});
+  }
+  return variants;
 }
 
 std::string baseline_sentence(const json::object& result) {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/base/json.h"
+#include "tools/analysis/sweep/report/result.h"
 
 namespace failsim::cli::sweep::wording {
 
@@ -35,6 +35,8 @@ std::string time_text(std::uint64_t milliseconds);
 std::string verdict_label(const json::object& run);
 // Returns the label and the first problem of a run that did not pass.
 std::string headline(const json::object& run);
+// Leaves out the exit code and the quoted output, which the headline already has.
+std::string brief_problem(const json::value& problem);
 // Returns "Patch.ps1:12 (Restart-Computer)", or an empty text for null.
 std::string place_text(const json::value& origin);
 
@@ -48,6 +50,8 @@ struct Detail {
 std::vector<Detail> origin_details(const std::string& label, const json::value& origin);
 // Returns the run's fault, the responsible line, and the commands that repeat and explain the run.
 std::vector<Detail> details_of(const json::object& run);
+// Returns an example of each check that failed in the finding, except for that of its first run.
+std::vector<Detail> variants_of(const Finding& finding);
 
 std::string baseline_sentence(const json::object& result);
 // Returns "54 runs: 51 passed, 3 failed."
