@@ -26,7 +26,7 @@ json::object machine_command_message(const request::Typed& command, const Cluste
   for (const auto& [option, value] : command.options) {
     std::string key = option.substr(2);
     std::ranges::replace(key, '-', '_');
-    body[key] = value.empty() ? json::value(true) : json::value(value);
+    body[key] = value == "true" ? json::value(true) : json::value(value);
   }
   const std::string node = command.words.empty() ? "" : names.canonical(command.words.front());
   const std::string object = node.empty() ? "cluster" : "nodes/" + percent_encoded(node);
@@ -39,7 +39,7 @@ json::object machine_command_message(const request::Typed& command, const Cluste
           {"target", "/v1/" + object + "/" + command.verb.substr(command.verb.find(' ') + 1)},
           {"body", json::serialize(body)},
           {"id", ""},
-          {"agent", ""},
+          {"agent", own_user_agent()},
           {"origin", request_origin()}};
 }
 

@@ -174,6 +174,8 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
          "The cause is in " + directory.supervisor_log().string() +
              ", or in the output of `failsim up`.");
   }
+  // In lockstep, a run repeats only if the same nodes get the same requests before it.
+  client.prefer(directory.nodes().front());
   require_rest(client, "The reset has not finished");
   if (!manifest.contains("has_marks")) restore_lost_states(client, manifest);
   return snapshot_row(name, manifest);

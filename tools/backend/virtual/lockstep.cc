@@ -120,8 +120,7 @@ Lockstep::RealClock::time_point Lockstep::advance() {
   if (host_.poll_input()) return real_now;
   if (needs_look) {
     has_woken_client_ = false;
-    blocked_at_ = real_now;
-    processor_time_at_first_.reset();
+    computation_ = {real_now};
     if (!is_due && programs_.has_real_timer()) return follow_real_time(passed);
   }
   if (is_wanted) {
@@ -143,10 +142,11 @@ bool Lockstep::are_clients_blocked(const Agenda& agenda) {
 }
 
 bool Lockstep::has_computed_too_long() {
-  if (advanced_at_ < blocked_at_ + std::chrono::seconds(1)) return false;
-  const Duration used = programs_.processor_time();
-  processor_time_at_first_ = std::min(used, processor_time_at_first_.value_or(used));
-  return used - *processor_time_at_first_ >= kLongestComputation;
+  if (advanced_at_ >= computation_.measured_at + std::chrono::seconds(1)) {
+    const Duration used = programs_.processor_time();
+    computation_ = {advanced_at_, std::min(used, computation_.used_at_first), used};
+  }
+  return computation_.used - computation_.used_at_first >= kLongestComputation;
 }
 
 Lockstep::RealClock::time_point Lockstep::follow_real_time(Duration passed) {

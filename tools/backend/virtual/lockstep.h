@@ -86,6 +86,13 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
     bool has_program_wait = false;
   };
 
+  // This follows the processor time of the programs since they were last blocked.
+  struct Computation {
+    RealClock::time_point measured_at;
+    Duration used_at_first = kNever;
+    Duration used = 0;
+  };
+
   Agenda agenda(bool with_alarms) const;
   void drop_abandoned_waits();
   bool are_clients_blocked(const Agenda& agenda);
@@ -109,11 +116,10 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   bool has_woken_client_ = false;  // The clients have not been seen blocked since.
 
   RealClock::time_point advanced_at_ = RealClock::now();
-  RealClock::time_point blocked_at_ = advanced_at_;
   RealClock::time_point added_at_ = advanced_at_;
   Duration unseen_wait_ = 0;
   bool has_had_unseen_wait_ = false;
-  std::optional<Duration> processor_time_at_first_;
+  Computation computation_{advanced_at_};
   bool is_look_scheduled_ = false;
 };
 

@@ -11,7 +11,9 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/syscall.h>
+#include <sys/vfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -105,6 +107,24 @@ Duration exact_processor_time(const std::set<pid_t>& processes) {
   return sum;
 }
 
+// Returns 0 if /proc/loadavg is only an imitation, as it is in some containers.
+pid_t newest_task_id() {
+  struct statfs system = {};
+  if (::statfs("/proc/loadavg", &system) != 0 || system.f_type != PROC_SUPER_MAGIC) return 0;
+  const std::string text = read_task_file("/proc/loadavg");
+  return static_cast<pid_t>(std::strtol(text.c_str() + (text.rfind(' ') + 1), nullptr, 10));
+}
+
+// Most new IDs belong to threads, and asking for each costs much less than listing /proc.
+bool may_have_process_between(pid_t after, pid_t last) {
+  constexpr pid_t kMostAsked = 256;
+  if (after == 0 || last < after || last - after > kMostAsked) return true;
+  for (pid_t id = after + 1; id <= last; ++id) {
+    if (clockid_t clock = 0; ::clock_getcpuclockid(id, &clock) == 0) return true;
+  }
+  return false;
+}
+
 enum class OwnChildren : std::uint8_t { kNone, kAlive, kOneHasEnded };
 
 OwnChildren own_children() {
@@ -135,15 +155,21 @@ bool ProgramWatch::are_all_blocked() {
     return false;
   in_timed_call_.clear();
   const Duration before = exact_processor_time(members_);
-  if (find_members()) return false;
   const auto are_watchers_blocked = [this] {
     return std::ranges::none_of(
         watchers_, [this](const auto& one) { return can_run(one.second, one.second); });
   };
-  return are_watchers_blocked() &&
-         std::ranges::all_of(members_, [this](pid_t member) { return is_blocked(member); }) &&
-         is_blocked(::getpid()) && are_watchers_blocked() &&
-         own_children() != OwnChildren::kOneHasEnded && exact_processor_time(members_) == before;
+  if (!are_watchers_blocked()) return false;
+  for (const pid_t member : members_) {
+    if (!is_blocked(member)) return false;
+  }
+  if (!is_blocked(::getpid()) || !are_watchers_blocked()) return false;
+  const pid_t newest = newest_task_id();
+  if (may_have_process_between(listed_until_, newest) && find_members()) return false;
+  if (own_children() == OwnChildren::kOneHasEnded || exact_processor_time(members_) != before)
+    return false;
+  listed_until_ = newest;  // No member was in the middle of a fork.
+  return true;
 }
 
 bool ProgramWatch::is_blocked(pid_t process) {
@@ -157,11 +183,11 @@ bool ProgramWatch::is_blocked(pid_t process) {
 // `syscall` says "running". Where ptrace is restricted, that file reads as empty.
 bool ProgramWatch::can_run(pid_t process, pid_t thread) {
   const std::string folder = proc_folder(process, thread);
-  if (const char state = read_task_stat(folder).state; state != 'R' && state != 'D') {
-    const std::string call = read_task_file(folder + "/syscall");
-    if (is_in_program(process) && is_timed_call(call)) in_timed_call_.insert(process);
-    if (!call.starts_with("running")) return false;
-  }
+  const std::string call = read_task_file(folder + "/syscall");
+  if (is_in_program(process) && is_timed_call(call)) in_timed_call_.insert(process);
+  if (std::strtol(call.c_str(), nullptr, 10) == SYS_futex) return false;  // Most threads end here.
+  const char state = call.starts_with("running") ? 'R' : read_task_stat(folder).state;
+  if (state != 'R' && state != 'D') return false;
   last_running_ = thread;
   return true;
 }

@@ -47,6 +47,7 @@ class ProgramWatch {
 
   std::map<pid_t, pid_t> watchers_;
   std::map<pid_t, Known> all_processes_;
+  pid_t listed_until_ = 0;  // All members up to this ID are known.
   std::set<pid_t> in_programs_;
   std::set<pid_t> members_;  // These include the supervisor's descendants.
   std::set<pid_t> in_timed_call_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/base/log.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/windows/gateway/shell/host.h"
 #include "tools/windows/gateway/shell/single_cmdlet.h"
 
@@ -33,7 +34,9 @@ Hosts::Hosts(cli::ClusterDirectory directory, Account account, Result<Sandbox> s
       account_(std::move(account)),
       sandbox_(std::move(sandbox)) {}
 
+// In lockstep, every run would wait for the warm-up, and would count its requests.
 void Hosts::keep_warm() {
+  if (cli::lockstep_page(directory_) != nullptr) return;
   const std::lock_guard lock(mutex_);
   add_thread();
 }
