@@ -29,6 +29,7 @@ add_executable(e2e_test
   overlapping_stops_test.cc
   own_names_test.cc
   post_copy_test.cc
+  program_time_test.cc
   property_test.cc
   quorum_test.cc
   members_test.cc
@@ -36,6 +37,7 @@ add_executable(e2e_test
   prometheus_test.cc
   reboot_test.cc
   record_test.cc
+  run_test.cc
   running_cluster.cc
   scenario_test.cc
   session_test.cc
@@ -43,7 +45,10 @@ add_executable(e2e_test
   snapshot_test.cc
   store_test.cc
   stranger_test.cc
+  sweep_checks_test.cc
   sweep_faults_test.cc
+  sweep_replay_test.cc
+  sweep_page_test.cc
   sweep_test.cc
   virtual_cluster_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib OpenSSL::SSL project_options GTest::gtest GTest::gtest_main)
@@ -59,6 +64,8 @@ gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60 TEST_FILTER "-Deep/*"
   PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
 add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
+add_test(NAME Deep/SpinningCommand COMMAND e2e_test "--gtest_filter=Deep/SpinningCommand.*")
+set_tests_properties(Deep/SpinningCommand PROPERTIES LABELS e2e TIMEOUT 600)
 
 # These tests use no process IDs, files or restarts of the supervisor, so a virtual cluster must pass them, too.
 foreach(tests ChangedCluster.* RecordsOfComputers.* Failpoints.* Maintenance.* OverlappingStops.* PropertyTest.* WithoutFaults.*

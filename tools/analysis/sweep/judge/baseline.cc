@@ -4,8 +4,10 @@
 #include <iterator>
 
 #include <boost/describe/class.hpp>
+#include <boost/describe/members.hpp>
 #include <boost/json/value_from.hpp>
 #include <boost/json/value_to.hpp>
+#include <boost/mp11/algorithm.hpp>
 
 #include "tools/analysis/sweep/judge/disruptions.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
@@ -32,6 +34,26 @@ BOOST_DESCRIBE_STRUCT(Difference, (),
 BOOST_DESCRIBE_STRUCT(OutputPattern, (), (lines, variable_lines))
 
 namespace {
+
+// In Boost 1.81, value_to() does not compile for maps and sets once Boost.Range is included.
+template <typename Target>
+void read_saved(const json::value& saved, Target& target) {
+  namespace describe = boost::describe;
+  if constexpr (describe::has_describe_members<Target>::value) {
+    boost::mp11::mp_for_each<describe::describe_members<Target, describe::mod_public>>(
+        [&](auto member) { read_saved(saved.at(member.name), target.*member.pointer); });
+  } else if constexpr (std::is_arithmetic_v<Target> || std::is_same_v<Target, std::string>) {
+    target = json::value_to<Target>(saved);
+  } else if constexpr (json::is_map_like<Target>::value) {
+    for (const auto& entry : saved.as_object()) read_saved(entry.value(), target[entry.key()]);
+  } else {
+    for (const json::value& value : saved.as_array()) {
+      typename Target::value_type element;
+      read_saved(value, element);
+      target.insert(target.end(), std::move(element));
+    }
+  }
+}
 
 void require_same_changes(const Run& first, const Run& second) {
   const auto names_in = [](const Run& run) {
@@ -70,7 +92,7 @@ void learn_conduct(const RunHistory& history, Baseline& baseline) {
   }
   baseline.most_nodes_away =
       std::max(baseline.most_nodes_away, largest_overlap(history).nodes.size());
-  for (const std::string& line : complaints_in(history.run.program.output))
+  for (const std::string& line : complaints_in(history.run.program))
     baseline.complaints.insert(without_times(line));
 }
 
@@ -127,11 +149,12 @@ void check_baseline(const Run& run) {
     fail(Code::kTimeout, even + "the command " + ending_text(run.program) + ".",
          "If it needs more time, raise --timeout.");
   }
-  if (!run.program.exit) {
+  // A script may end by restarting its own computer.
+  if (!run.program.exit && run.program.stopped != StopReason::kComputerOff) {
     fail(Code::kInvalidState, even + "the command " + ending_text(run.program) + ".",
          run.program.stopped == StopReason::kPrompt ? "Give the answer with --answer." : "");
   }
-  if (*run.program.exit != 0) {
+  if (run.program.exit.value_or(0) != 0) {
     const std::string last = last_line_of(run.program.output);
     fail(Code::kInvalidState,
          even + "the command exits with " + std::to_string(*run.program.exit) +
@@ -182,10 +205,14 @@ json::object baseline_to_json(const Baseline& baseline) {
 }
 
 Baseline baseline_from_json(const json::value& saved) {
-  const auto baseline = json::try_value_to<Baseline>(saved);
-  if (baseline) return *baseline;
-  fail(Code::kInvalidData, "The saved baseline is damaged, or another release wrote it.",
-       "Leave out --baseline.");
+  Baseline baseline;
+  try {
+    checks::read_saved(saved, baseline);
+  } catch (const std::exception&) {
+    fail(Code::kInvalidData, "The saved baseline is damaged, or another release wrote it.",
+         "Leave out --baseline.");
+  }
+  return baseline;
 }
 
 }  // namespace failsim::cli::sweep

@@ -181,8 +181,7 @@ class DisruptionSearch {
     std::multimap<std::int64_t, OwnStop> steps;
     for (const OwnStop& stop : history_.stops) steps.emplace(stop.suspect->start, stop);
     for (const Sent& sent : history_.sent) {
-      if (sent.was_refused() || !(sent.intent.names("HotFix") || sent.intent.names("HotFixes")))
-        continue;
+      if (sent.was_refused() || !sent.intent.is_about({"changeRecords", "", "HotFix"})) continue;
       for (const auto& [node, state] : history_.run.start.nodes) {
         if (sent.intent.names(node))
           steps.emplace(sent.request->time_ns, OwnStop{node, nullptr, &sent});

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
 
@@ -346,15 +348,16 @@ class EndCheck {
   void check_milestone(const Milestone& wanted) {
     const Topic& topic = wanted.topic;
     if (has_reached(wanted) || may_skip(topic)) return;
-    if (wanted.check == "never back") {
-      // A node that was never stopped cannot come back, and one that is still Down is reported.
-      if (milestones_.contains(wanted.text)) undone(topic, wanted.check, wanted.text);
-      return;
+    const bool is_of_role = wanted.check == "never moved" || wanted.check == "never stopped";
+    if (is_of_role && history_.struck_roles.contains(topic.object)) return;
+    if (milestones_.contains(wanted.text)) {
+      return undone(topic, wanted.check,
+                    boost::replace_last_copy(wanted.text, " was never ", " was not yet "));
     }
-    const bool is_of_placement = wanted.check == "never moved" || wanted.check == "never stopped";
-    if (is_of_placement && (history_.struck_roles.contains(topic.object) ||
-                            (history_.is_disturbed() && history_.last_sent(topic) == nullptr)))
+    // The states of the nodes and the owners of the roles decide these.
+    if (wanted.check == "never back" || (wanted.check == "never moved" && history_.is_disturbed()))
       return;
+    if (is_of_role && history_.is_disturbed() && history_.last_sent(topic) == nullptr) return;
     const bool is_known = wanted.check != "never drained" &&
                           reported_.contains({topic.operations, topic.object, topic.detail});
     if (!is_known && !has_done_as_many(wanted.check)) undone(topic, wanted.check, wanted.text);

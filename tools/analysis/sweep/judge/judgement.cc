@@ -93,13 +93,12 @@ void check_monitor(const Baseline& baseline, const RunHistory& history,
                               "the output is the same as for a healthy cluster"));
 }
 
-std::string claim_of_success(const Baseline& baseline, const Run& run) {
-  const std::string claim = ", and the command exited with 0";
-  const std::vector<std::string> lines = complaints_in(run.program.output);
+std::string complaint_clause(const Baseline& baseline, const Run& run) {
+  const std::vector<std::string> lines = complaints_in(run.program);
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
     return !baseline.complaints.contains(without_times(line));
   });
-  return last == lines.rend() ? claim : claim + " after it printed \"" + last_line_of(*last) + "\"";
+  return last == lines.rend() ? "" : " after it printed \"" + last_line_of(*last) + "\"";
 }
 
 Outcome outcome_of(const ProgramEnd& end) {
@@ -125,9 +124,11 @@ const ProgramEnd& deciding_end(const Run& run, bool is_complete) {
   return is_other_worse != takes_better ? *run.other_copy : run.program;
 }
 
-Judgement conclude(const RunHistory& history, Shortfall found, const std::string& claim) {
+Judgement conclude(const RunHistory& history, Shortfall found, const std::string& complaint) {
   const ProgramEnd& end = deciding_end(history.run, found.undone.empty());
   Judgement result{outcome_of(end), std::move(found.harm)};
+  if (end.stopped == StopReason::kComputerOff && found.undone.empty() && history.lost_nodes.empty())
+    result.outcome = Outcome::kDone;
   check_quorum_at_end(history, result.problems);
   append_all(result.problems, own_violations(history));
   const std::vector<Problem> failed = own_failed_checks(history);
@@ -137,7 +138,8 @@ Judgement conclude(const RunHistory& history, Shortfall found, const std::string
                failed);
   const bool has_harm = !result.problems.empty();
   if (claims_success) {
-    for (Problem& problem : found.undone) problem.text += claim;
+    for (Problem& problem : found.undone) problem.text += ", and the command exited with 0";
+    if (!found.undone.empty()) found.undone.front().text += complaint;
     append_all(result.problems, found.undone);
     append_all(result.problems, failed);
     if (!result.problems.empty()) result.outcome = Outcome::kFalseSuccess;
@@ -169,7 +171,7 @@ Judgement judge_runs(const Baseline& baseline, const Run& run, std::size_t runs)
     found.undone.clear();
     check_monitor(baseline, history, found.undone);
   }
-  Judgement result = conclude(history, std::move(found), claim_of_success(baseline, run));
+  Judgement result = conclude(history, std::move(found), complaint_clause(baseline, run));
   if (!run.end && result.outcome != Outcome::kHarm)
     fail(Code::kInvalidState, "The cluster did not regain quorum after the fault.", "");
   if (baseline.is_monitor && run.program.exit && result.outcome == Outcome::kGaveUp)

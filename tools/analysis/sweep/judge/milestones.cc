@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/model/records/property_views.h"
 #include "tools/analysis/sweep/judge/differences.h"
 
 namespace failsim::cli::sweep::checks {
@@ -30,7 +31,7 @@ class MilestoneSearch {
           stop.suspect->start);
       if (stays_off) continue;
       add({"never back",
-           stop.node + " was not back",
+           stop.node + " was never back",
            {std::string(kNodeStop) + "|startNode", stop.node}},
           stop.suspect->end);
     }
@@ -65,7 +66,8 @@ class MilestoneSearch {
     if (is(event, "property") && event.context().is_requested()) {
       const std::string property = field(event, "name");
       const auto first = shown_property(history_.run.start.cluster, object, property);
-      if (!first || *first == field(event, "value")) return;
+      if (!first || *first == field(event, "value") || records::view_named(property) != nullptr)
+        return;
       add({"never set",
            "property " + property + " of " + object + " was never changed",
            {std::string(kPropertyWrite), object == "cluster" ? "" : name, property}},
@@ -73,9 +75,9 @@ class MilestoneSearch {
     }
     if (!history_.run.start.roles.contains(object)) return;
     if (is(event, "hardware") && field(event, "change") == "create-checkpoint") {
-      add({"no checkpoint",
-           role_text(object) + " never got a checkpoint",
-           {"createCheckpoint", name}},
+      add({"never checkpointed",
+           role_text(object) + " was never checkpointed",
+           {"Checkpoint", name}},
           time);
     } else if (is(event, "hardware") && field(event, "change") == "restore-checkpoint") {
       add({"never restored",
@@ -91,7 +93,7 @@ class MilestoneSearch {
     } else if (is(event, "owner") || is(event, "group-owner")) {
       const Topic move{std::string(kRoleMove), name};
       if (history_.last_accepted(move, time) != nullptr)
-        add({"never moved", role_text(object) + " was not moved", move}, time);
+        add({"never moved", role_text(object) + " was never moved", move}, time);
     }
   }
 

@@ -167,16 +167,18 @@ bool is_like(const OutputPattern& pattern, const std::string& output) {
   });
 }
 
-std::vector<std::string> complaints_in(const std::string& output) {
+std::vector<std::string> complaints_in(const ProgramEnd& end) {
   static constexpr std::string_view kWords[] = {"error",  "fail",      "warning", "exception",
                                                 "refuse", "abort",     "unable",  "cannot",
                                                 " not ",  "timed out", "timeout", "skipping"};
-  Lines lines = lines_of_output(printable(output));
+  Lines lines = lines_of_output(printable(end.output));
   std::erase_if(lines, [](const std::string& line) {
     const std::string lower = failsim::folded(line);
     return std::ranges::none_of(
         kWords, [&lower](std::string_view word) { return lower.find(word) != std::string::npos; });
   });
+  for (const auto* shown : {&end.warnings, &end.errors})
+    std::transform(shown->rbegin(), shown->rend(), std::back_inserter(lines), printable);
   return lines;
 }
 

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tools/analysis/sweep/program/program.h"
+
 namespace failsim::cli::sweep::checks {
 
 inline constexpr std::string_view kAnyTime = "<time>";
@@ -22,7 +24,7 @@ struct OutputPattern {
 OutputPattern output_pattern(const std::string& first, const std::string& second);
 bool is_like(const OutputPattern& pattern, const std::string& output);
 
-// Returns the lines that sound like errors or warnings.
-std::vector<std::string> complaints_in(const std::string& output);
+// Returns the lines that sound like errors or warnings. The most telling one is the last.
+std::vector<std::string> complaints_in(const ProgramEnd& end);
 
 }  // namespace failsim::cli::sweep::checks

@@ -4,6 +4,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/state/resource_view.h"
+#include "node/model/records/property_entries.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {
@@ -37,10 +38,17 @@ bool Intent::may_restore() const {
   return operation == "startNode" || is_among(operation, "resume|online|delete|remove|cancel");
 }
 
+// Some node properties are only views of records.
 Intent intent_of(const Request& request) {
   Intent intent{request.name, request.operation, request.words};
   for (const std::string& object : request.objects)
     intent.words.insert({failsim::folded(object), failsim::folded(bare_name(object))});
+  for (const records::PropertyView& view : records::kPropertyViews) {
+    if (request.operation == "setProperty" && intent.names(std::string(view.property))) {
+      intent.operation = "changeRecords";
+      intent.words.insert(failsim::folded(view.type));
+    }
+  }
   return intent;
 }
 
