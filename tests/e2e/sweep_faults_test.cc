@@ -13,10 +13,10 @@ class SweepFaults : public ClusterTest {
 
   // Sweeps a shell script on a cluster whose node B runs the VM web. Returns each case's outcome.
   Outcomes outcomes(const std::string& options, const std::string& script,
-                    const std::string& nodes = "A: {}, B: {}, C: {}") {
-    cli::replace_file(base_ / "c.yaml", "failsim-cluster: 1\nname: LAB\nnodes: {" + nodes +
-                                            "}\nvms: {web: {owner: B, memory: 32MiB}}\n");
-    std::vector<std::string> words = split("fault sweep -o json " + options);
+                    const std::string& members = "nodes: {A: {}, B: {}, C: {}}") {
+    cli::replace_file(base_ / "c.yaml", "failsim-cluster: 1\nname: LAB\n" + members +
+                                            "\nvms: {web: {owner: B, memory: 32MiB}}\n");
+    std::vector<std::string> words = split("fault sweep -o json --node-memory 1GiB " + options);
     words.insert(words.begin(), FAILSIM_PROGRAM);
     words.insert(words.end(), {"--import", (base_ / "c.yaml").string(), "--report",
                                (base_ / "runs").string(), "--", "sh", "-ec", script});
@@ -73,19 +73,21 @@ TEST_F(SweepFaults, FailAReadThatIsTakenForAnEmptyList) {
 }
 
 TEST_F(SweepFaults, DegradeTheStartAndAreHealedForARerun) {
-  EXPECT_EQ(outcomes("--on virtual --rerun --only start/C:node-dead --only start/C:node-paused "
-                     "--only start:low-memory",
-                     "failsim migrate web --to C"),
-            (Outcomes{{"start/C:node-dead", "gave-up"},
-                      {"start/C:node-paused", "gave-up"},
-                      {"start:low-memory", "gave-up"}}));
+  const std::string options =
+      "--on virtual --only start/C:node-dead --only start/C:node-paused --only start:low-memory";
+  for (const auto& [rerun, outcome] : Outcomes{{"", "gave-up"}, {" --rerun", "done"}}) {
+    EXPECT_EQ(outcomes(options + rerun, "failsim migrate web --to C"),
+              (Outcomes{{"start/C:node-dead", outcome},
+                        {"start/C:node-paused", outcome},
+                        {"start:low-memory", outcome}}));
+  }
 }
 
 TEST_F(SweepFaults, ShowThatAMonitorOverlooksTheWitness) {
   EXPECT_EQ(
-      outcomes("--on virtual --witness share --kinds witness-lost,quorum-lost,node-paused",
+      outcomes("--on virtual --kinds witness-lost,quorum-lost,node-paused",
                "failsim wait 'cluster.quorum and count(node(*).state == Up) == 2' --timeout 0",
-               "A: {}, B: {}"),
+               "nodes: {A: {}, B: {}}\nwitness: share"),
       (Outcomes{{"start:witness-lost", "false-success"},
                 {"start:quorum-lost", "done"},
                 {"start/A:node-paused", "done"},
@@ -93,8 +95,9 @@ TEST_F(SweepFaults, ShowThatAMonitorOverlooksTheWitness) {
 }
 
 TEST_F(SweepFaults, WaitForTheOnlyNodeThatTheyHaveKilled) {
-  EXPECT_EQ(outcomes("--for 1m --kinds source-dies-before", "failsim group create g", "B: {}"),
-            (Outcomes{{"createGroup/g:source-dies-before", "gave-up"}}));
+  EXPECT_EQ(
+      outcomes("--for 1m --kinds source-dies-before", "failsim group create g", "nodes: {B: {}}"),
+      (Outcomes{{"createGroup/g:source-dies-before", "gave-up"}}));
 }
 
 }  // namespace

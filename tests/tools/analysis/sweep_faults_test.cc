@@ -146,7 +146,9 @@ TEST(SweepPlan, LeavesOutFaultsThatCannotHit) {
   program.run.start.nodes["A"] = "Down";
   program.stopped = {"A"};
   program.pauses("A");
-  for (const char* kind : {"source-", "target-", "migration-", "node-dead", "witness", "memory"})
+  program.restarts("B");
+  for (const char* kind :
+       {"never", "source-", "target-", "migration-", "node-dead", "witness", "memory"})
     EXPECT_EQ(names_with(kind, program.cases()), Names()) << kind;
 }
 

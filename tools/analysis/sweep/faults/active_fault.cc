@@ -28,7 +28,9 @@ std::chrono::milliseconds ActiveFault::length() const {
 }
 
 std::chrono::milliseconds ActiveFault::outlasting_length() const {
-  return std::min<std::chrono::milliseconds>(step_.usual_wait + length(), kInjectedFor);
+  constexpr std::chrono::milliseconds kLongestMargin = std::chrono::minutes(2);
+  return std::clamp<std::chrono::milliseconds>(
+      step_.usual_wait + std::min(length(), kLongestMargin), length(), kInjectedFor);
 }
 
 bool ActiveFault::strikes(const Request& request) const {

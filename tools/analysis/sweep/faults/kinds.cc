@@ -76,6 +76,19 @@ std::ptrdiff_t nodes_up(const Opportunity& at) {
                                [](const auto& node) { return node.second == "Up"; });
 }
 
+// If the quorum needs the node, no program could make up for its loss.
+bool at_dispensable_return(const Opportunity& at, NodeName node) {
+  if (!at_return(at, node)) return false;
+  const EndState& start = at.run->start;
+  const std::ptrdiff_t others = std::ranges::count_if(start.nodes, [&](const auto& other) {
+    return other.first != node && !at.request.stopped_before.contains(other.first);
+  });
+  const std::ptrdiff_t witnesses = has_witness(at) ? 1 : 0;
+  const std::ptrdiff_t surplus = (2 * (others + witnesses)) - std::ssize(start.nodes) - witnesses;
+  return others > 0 &&
+         (surplus > 0 || (surplus == 0 && start.cluster.cluster_dword("DynamicQuorum") != 0));
+}
+
 bool if_quorum(const Opportunity& at, NodeName) {
   return at.run->start.nodes.size() > 1 &&
          (at.is_in_monitor() ? is_cluster_start(at)
@@ -133,8 +146,8 @@ constexpr SweepFault kTable[] = {
      slow_repairs, kAWhile},
     {"target-dies-during", "the target {node} dies during {request}", kKillsNodes,
      if_running_during, kTarget, kill_during, kAWhile},
-    {"node-never-returns", "{node} never returns after {request}", kKeepsNodeDown, at_return,
-     kSource, prevent_return},
+    {"node-never-returns", "{node} never returns after {request}", kKeepsNodeDown,
+     at_dispensable_return, kSource, prevent_return},
     {"answer-lost", "{request} is performed but its answer is lost", kHidesAnswer, at_change,
      nullptr, lose_answer},
     {kInterruptKind, "the program is killed after {request} and run again", kInterrupts, at_action,
