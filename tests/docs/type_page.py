@@ -108,7 +108,7 @@ def write_script(blocks, page_length, folder):
         path.write_text("\n".join(lines))
     path = folder / "page.sh"
     path.write_text(BASH_PRELUDE + "\n".join(script))
-    return path, bool(sessions)
+    return path, bool(sessions) or any(" --script " in line for line in script)
 
 
 def find_powershell(folder):
