@@ -10,6 +10,7 @@
 #include "cluster/request/typed.h"
 #include "cluster/state/node_trouble.h"
 #include "tools/backend/client/computers.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
 
@@ -43,9 +44,12 @@ View look(Client& client, std::uint32_t node) {
 }
 
 std::vector<View> all_views(Client& client) {
+  // In lockstep, parallel requests would arrive in a different order in each run.
+  const auto policy =
+      lockstep_page(client.directory()) ? std::launch::deferred : std::launch::async;
   std::vector<std::future<View>> asked;
   for (const NodeId node : client.directory().nodes()) {
-    asked.push_back(std::async(std::launch::async, look, std::ref(client), node));
+    asked.push_back(std::async(policy, look, std::ref(client), node));
   }
   std::vector<View> views;
   views.reserve(asked.size());
