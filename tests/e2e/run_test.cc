@@ -1,5 +1,10 @@
 // Tests `failsim run`.
+#include <random>
+
+#include <boost/algorithm/string/join.hpp>
+
 #include "tests/e2e/sweep_fixture.h"
+#include "tools/analysis/sweep/driver/timed_faults.h"
 
 namespace failsim::test {
 namespace {
@@ -41,13 +46,15 @@ TEST_F(SingleRun, DoesNotTakeTheDrainForTheCauseOfARestart) {
 }
 
 TEST_F(SingleRun, HasAnAccountWithoutQuorum) {
-  run_once("-o json", "failsim node kill node-2 node-3; sleep 10", 1);
+  run_once("-o json", "failsim node kill node-2; failsim node kill node-3; sleep 10", 1);
   EXPECT_EQ(result_.at("account").at("condition"), "no-quorum");
 }
 
 TEST_F(SingleRun, InjectsAFaultAtItsTime) {
   const std::string fault = "-o json --fault 'kill node-2 at=30s for=20s'";
-  run_once(fault, "for i in 1 2 3; do sleep 20; failsim node list | grep -c Down; done; true", 0);
+  run_once(fault,
+           "for i in 1 2 3; do sleep 20; failsim node list 2>/dev/null | grep -c Down; done; true",
+           0);
   EXPECT_EQ(result_.at("output"), "0\n1\n0\n");
   EXPECT_EQ(result_.at("account").at("incidents").at(0).at("cause").at("kind"), "fault");
   run_once(fault, "sleep 29", 3);
@@ -70,6 +77,21 @@ TEST_F(SingleRun, WatchesSkippedTimeWithoutChangingTheRun) {
   run_once("--set RebootTime=5000 -o json --always 'count(node(*).running) == 3'", script, 1);
   EXPECT_EQ(result_.at("check"), "always count(node(*).running) == 3");
   EXPECT_EQ(report_file("run-1.requests.json"), unwatched);
+}
+
+TEST(TimedFault, HasItsStartTimeAnywhereAfterItsKind) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 100; ++round) {
+    std::vector<std::string> words = {"link-delay", "A->B", "min=20ms", "for=1m"};
+    words.resize(1 + random() % words.size());
+    const std::string line = boost::join(words, " ");
+    const std::chrono::seconds delay(random() % 10'000);
+    words.insert(words.begin() + static_cast<std::ptrdiff_t>(1 + random() % words.size()),
+                 "at=" + std::to_string(delay.count()) + "s");
+    const cli::sweep::TimedFault fault = cli::sweep::parse_timed_fault(boost::join(words, " "));
+    EXPECT_EQ(fault.line, line);
+    EXPECT_EQ(fault.delay, delay);
+  }
 }
 
 }  // namespace

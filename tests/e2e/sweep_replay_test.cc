@@ -1,5 +1,6 @@
 // Tests the line that repeats a run of a sweep.
 #include "tests/e2e/sweep_fixture.h"
+#include "tools/analysis/sweep/replay/fingerprint.h"
 
 namespace failsim::test {
 namespace {
@@ -48,6 +49,23 @@ TEST_F(SweepReplay, SaysWhyItRunsANewBaseline) {
   EXPECT_PRED2(includes_text, replay("true", 3), "options or arguments have changed");
   EXPECT_PRED2(includes_text, replay("truncate -s 99 runs/*/baseline.json", 3), "is damaged");
   EXPECT_PRED2(includes_text, replay("rm -r runs", 3), "does not exist");
+}
+
+TEST_F(SweepReplay, NoticesChangesInAScriptsFolderButNotNewLogs) {
+  cli::sweep::Options options;
+  options.script.emplace().file = base_ / "job.ps1";
+  options.runs = base_ / "runs";
+  ASSERT_EQ(shell("mkdir data runs; echo 1 | tee job.ps1 data/hosts.csv runs/old; touch log").exit,
+            0);
+  const auto change_by = [&](const std::string& command) {
+    const json::object before = fingerprint_of(options);
+    EXPECT_EQ(shell(command).exit, 0);
+    return cli::sweep::what_has_changed(before, fingerprint_of(options)).value_or("nothing");
+  };
+  EXPECT_EQ(change_by("echo 2 | tee log new.json runs/old"), "nothing");
+  EXPECT_PRED2(includes_text, change_by("echo 2 > data/hosts.csv"), "data/hosts.csv has changed");
+  EXPECT_PRED2(includes_text, change_by("touch Tools.PSM1"), "Tools.PSM1 is new");
+  EXPECT_PRED2(includes_text, change_by("rm -r data"), "hosts.csv is gone");
 }
 
 }  // namespace

@@ -10,15 +10,15 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
   const Outcome missing = run_program({FAILSIM_PROGRAM, "fault", "sweep", "--", "no-such-program"});
   EXPECT_EQ(missing.exit, 64);
   EXPECT_NE(missing.err.find("is not on the PATH"), std::string::npos) << missing.err;
-  expect_bad_input({"-n", "1"}, "[ a,b = b ] || [ \"$(echo broken >&2)\" ]", 1,
+  expect_bad_input({"--on", "virtual"}, "[ a,b = b ] || [ \"$(echo broken >&2)\" ]", 1,
                    "the command exits with 1: broken");
-  expect_bad_input({"-n", "1"}, "true", 1, "never sent a request");
+  expect_bad_input({"--on", "virtual"}, "true", 1, "never sent a request");
   expect_bad_input({"-n", "1", "--timeout", "100ms"}, "tail -f /dev/null", 124,
                    "did not end within 100 ms");
-  expect_bad_input({"-n", "1"}, "failsim vm create vm$$ --modelled", 1,
+  expect_bad_input({"--on", "virtual"}, "failsim vm create vm$$ --modelled", 1,
                    "asks for something else each time");
   expect_bad_input({"-n", "1"}, "failsim down", 1, "has stopped the sweep's cluster");
-  expect_bad_input({"-n", "1", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
+  expect_bad_input({"--on", "virtual", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
   expect_bad_input({"--dir", (base_ / "runs").string()}, "true", 64, "cannot be inside --dir");
   expect_bad_input({"--on", "virtual", "--only", "pauseNod/node-2:refused"}, kPauseAndResume, 64,
                    "Did you mean");
@@ -104,7 +104,7 @@ TEST_F(FaultSweep, SparesInheritedChildrenAndIgnoresAHangupUnderNohup) {
       "/bin/sh", "-c",
       "tail -f /dev/null >/dev/null 2>&1 & echo $! $$ > " + noted + "; exec nohup \"$@\"", "sh"};
   for (const std::string& word :
-       sweep_words({"-n", "1", "--only", "1:refused"},
+       sweep_words({"--on", "virtual", "--only", "1:refused"},
                    "kill -HUP $(cut -d ' ' -f 2 " + noted + "); failsim node pause node-1")) {
     words.push_back(word);
   }
@@ -143,7 +143,8 @@ TEST_F(FaultSweep, KillsASourceWithASlowDiskBeforeItsMigrationEnds) {
 
 TEST_F(FaultSweep, AppliesTheUsersChecks) {
   const std::string paused = "node(node-2).state == Paused";
-  EXPECT_EQ(verdicts({"--only", "2:refused", "--expect", "not " + paused}, kPauseAndResume, 1),
+  EXPECT_EQ(verdicts({"--on", "virtual", "--only", "2:refused", "--expect", "not " + paused},
+                     kPauseAndResume, 1),
             Verdicts{"resumeNode/node-2:refused fail expect not " + paused});
   const std::string check = "test $FAILSIM_SWEEP_EXIT = 0";
   const std::string always = "node(node-3).state != Paused";
@@ -161,9 +162,10 @@ TEST_F(FaultSweep, WatchesARestartThatTheCommandDidNotWaitFor) {
 }
 
 TEST_F(FaultSweep, ChecksThatASecondRunRepairsTheCluster) {
-  EXPECT_EQ(verdicts({"--rerun", "--only", "1:refused", "--only", "1:answer-lost"},
-                     "failsim vm create web --modelled", 1),
-            (Verdicts{"createVm/web:refused pass -", "createVm/web:answer-lost fail rerun exit"}));
+  EXPECT_EQ(
+      verdicts({"--on", "virtual", "--rerun", "--only", "1:refused", "--only", "1:answer-lost"},
+               "failsim vm create web --modelled", 1),
+      (Verdicts{"createVm/web:refused pass -", "createVm/web:answer-lost fail rerun exit"}));
 }
 
 TEST_F(FaultSweep, FindsWithAPairOfFaultsWhatOneCannot) {

@@ -32,6 +32,7 @@ void print_single_run(Output& output, const json::object& run, const sweep::Opti
     output.line(incident::account_text(*account, 0, SIZE_MAX));
   }
   for (const std::string& line : sweep::outcome_lines(run)) output.line(line);
+  if (!run.at("prompt").as_string().empty()) output.message("Answer the prompt with --answer.");
   output.message("The report is " + sweep::text_at(run, "report") + ": open it in a browser.");
 }
 

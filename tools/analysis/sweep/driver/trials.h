@@ -14,7 +14,7 @@ namespace failsim::cli::sweep {
 // Throws a usage error unless the text has the form of a case, with known kinds of faults.
 void check_case_name(const std::string& typed);
 
-// Each method appends its runs to `runs`, also if it then throws a Failure or Interrupted.
+// A method appends its runs to `runs`, even if it then throws a Failure or Interrupted.
 class Trials {
  public:
   // `options` must outlive this object.
