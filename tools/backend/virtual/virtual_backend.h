@@ -13,13 +13,16 @@
 //   fault         without "id", it resolves the fault -> {"id","order","weakened"}
 //   fault-aim     {"vm_id","line","phase","percent"}: injects a fault at a migration's breakpoint
 //   fault-struck  {"vm_id"} -> the answer of `fault`, or {} while the breakpoint is ahead
+//   probe-start   starts a probe (probe.h), if the backend can make one
+//   probe-stop    ends the probe -> its findings
 #pragma once
 
 #include "tools/backend/backend.h"
+#include "tools/backend/virtual/probe.h"
 
 namespace failsim::cli {
 
 // The backends that one factory makes share their snapshots, and whether the clock is paused.
-MakeBackend virtual_backend_factory();
+MakeBackend virtual_backend_factory(MakeProbe make_probe = nullptr);
 
 }  // namespace failsim::cli
