@@ -36,7 +36,7 @@ class ScriptTest(unittest.TestCase):
 class Quick(ScriptTest):
     def test_each_run_gets_a_fresh_windows(self):
         (self.folder / "Own.psm1").write_text("$calls = 0; function Step-Own { (++$script:calls) }")
-        script = r"""#Requires -PSEdition Desktop -RunAsAdministrator -Modules Storage
+        script = r"""#Requires -PSEdition Desktop -Modules Storage -RunAsAdministrator
             param([string] $Site, [switch] $Force, [Parameter(Mandatory)] [int] $Count)
             try { Suspend-ClusterNode HV01 -ErrorAction Stop | Out-Null } catch { $isRefused = $true }
             . $PSScriptRoot\expect.ps1
@@ -44,9 +44,9 @@ class Quick(ScriptTest):
             Expect { "$Site $Force $Count $env:COMPUTERNAME" -ceq 'Büro $x True 3 MGMT01' }
             Expect { "$((Get-Command sort, sleep).CommandType)" -eq 'Alias Alias' -and (Test-Path C:\) }
             Expect { [Security.Principal.WindowsIdentity]::GetCurrent().IsAuthenticated }
-            $places = 'variable:global:left', 'env:LEFT', "$env:TEMP\left", 'left', 'HKLM:\SOFTWARE\Left'
-            Expect { $true -notin (Test-Path $places) -and (Step-Own) -eq 1 }
-            $null = New-Item $places -Value 1
+            $places = 'env:LEFT', "$env:TEMP\left", 'left', 'HKLM:\SOFTWARE\Left'
+            Expect { $true -notin (Test-Path $places) -and (Step-Own) -eq 1 -and -not $global:left }
+            $global:left = New-Item $places -Value 1
             if ($isRefused) { try { Read-Host 'Go on?' } finally { while ($true) { Start-Sleep 1 } } }
             Resume-ClusterNode HV01 -ErrorAction Ignore | Out-Null
             exit 0"""

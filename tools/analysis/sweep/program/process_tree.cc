@@ -285,7 +285,15 @@ std::string printable(const std::string& output) {
 
 std::string last_line_of(const std::string& output) {
   constexpr std::size_t kColumns = 200;
-  const std::string text = boost::trim_copy(printable(output));
+  std::string text = boost::trim_copy(printable(output));
+  // PowerShell prints the position and the category of an error below its message.
+  if (text.find("+ FullyQualifiedErrorId", text.rfind('\n') + 1) != std::string::npos) {
+    for (std::size_t end = text.rfind('\n'); end != std::string::npos; end = text.rfind('\n')) {
+      const std::string line = boost::trim_copy(text.substr(end));
+      if (!line.empty() && !line.starts_with('+') && !line.starts_with("At ")) break;
+      text.resize(end);
+    }
+  }
   return cut_to_columns(boost::trim_copy(text.substr(text.rfind('\n') + 1)), kColumns);
 }
 

@@ -51,6 +51,10 @@ class ScriptServer {
     if (!prepared) cli::fail(prepared.error());
     sandbox_ = prepared.take();
     sandbox_.set_variable("FAILSIM_SWEEP", "1");
+    // Optimising PowerShell's code takes .NET several seconds, which pays only in a long sweep. So
+    // it begins only when no new code has run for 2 s.
+    sandbox_.set_variable("DOTNET_TC_CallCountingDelayMs", "0x7D0");
+    sandbox_.set_variable("DOTNET_TC_DelaySingleProcMultiplier", "1");
     for (const auto& mount : settings_.at("mounts").as_object())
       sandbox_.add_mount(cli::plain(mount.value()), mount.key());
     for (const auto& variable : settings_.at("variables").as_object())

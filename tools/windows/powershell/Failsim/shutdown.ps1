@@ -20,9 +20,16 @@ function Invoke-ComputerShutdown([Management.Automation.PSCmdlet] $Cmdlet, [obje
 
 # Returns when WinRM answers again. $Seconds is -1 for the longest wait, which is a day.
 function Wait-ComputerRestart([object[]] $Nodes, [int] $Seconds) {
-    $condition = $Nodes.ForEach({ "node(node-$((Get-Origin $_).Row.id)).computer == On" }) -join ' and '
-    $limit = "$($Seconds -lt 0 ? 86400 : [math]::Clamp($Seconds, 1, 86400))s"
-    try { Invoke-PowerCommand (Get-Origin $Nodes[0]).Connection wait, '--timeout', $limit, $condition }
+    $connection = (Get-Origin $Nodes[0]).Connection
+    $names = [string[]] $Nodes.ForEach({ "node-$((Get-Origin $_).Row.id)" })
+    $limit = $Seconds -lt 0 ? 86400 : [math]::Clamp($Seconds, 1, 86400)
+    try {
+        if ($connection.Http) {
+            $condition = $names.ForEach({ "node($_).computer == On" }) -join ' and '
+            Invoke-Launcher $connection wait, '--timeout', "${limit}s", $condition
+        }
+        else { $null = Invoke-Api $connection POST shutdown @{ awaited = $names; seconds = $limit } }
+    }
     catch [ApplicationException] {
         if ($_.Exception.Data['Code'] -ne 1460) { throw }
         $global:Error.RemoveAt(0)

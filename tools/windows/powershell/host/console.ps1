@@ -78,6 +78,7 @@ class JobConsole : PSHostUserInterface {
 
     [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
     [void] Write([string] $text) {
+        if ($this.IsAttached) { $text = $text -replace '\e\[[\d;]*m' }
         $this.Out.Writer.Write($text)
         if ($text.Trim()) { $this.LastText = $text }
     }

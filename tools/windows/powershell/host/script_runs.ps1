@@ -40,7 +40,9 @@ do {
     $job = Use-Channel {
         param([hashtable] $channel)
         Write-Message $channel @{ ready = $true }
-        Read-Message $channel
+        # A script that was stopped may have left a reply unread.
+        do { $message = Read-Message $channel } while ($message -and -not $message['file'])
+        $message
     }
     if (-not $job) { break }
     $Asked.Clear()
