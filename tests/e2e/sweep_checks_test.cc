@@ -133,6 +133,12 @@ TEST_F(SweepChecks, FindTheGravestBugs) {
 
 TEST_F(DeepSweepChecks, FindBugsInDrainsAndPatches) {
   expect_found({
+      {"ReliesOnDynamicQuorum",
+       "start/C:node-dead",
+       "[#healthy;] f node restart A --force",
+       "harm majority",
+       "gave-up",
+       {"--set", "DynamicQuorum=1"}},
       {"IgnoresAFailedDrain", "1:migration-fails",
        "f node drain B [|| true#]; cycle B; f node resume B", "harm restarted", "gave-up"},
       {"ForcesADrain", "1:migration-fails", "f node drain B [--force#]; f node resume B",

@@ -25,6 +25,9 @@ class DisruptionSearch {
       for (const incident::Interruption& one : incident.affected) check_outage(incident, one);
     }
     check_maintenance();
+    for (const OwnStop& stop : history_.stops) {
+      if (!history_.lost_nodes.empty()) check_majority(stop);
+    }
     for (const incident::Record* event : history_.events) {
       if (is(*event, "vm-state") && field(*event, "from") == "Running") check_vm_stop(*event);
     }
@@ -70,6 +73,28 @@ class DisruptionSearch {
       text +=
           " while " + incident::first_few(away) + (away.size() == 1 ? " was" : " were") + " down";
     add(stop.sent, cluster_.plain_time(time), {{"quorum", text}, kDamage, "quorum"});
+  }
+
+  // Dynamic quorum may let a minority of the nodes go on, but only if it has the remaining votes.
+  void check_majority(const OwnStop& stop) {
+    const std::int64_t start = stop.suspect->start;
+    const std::int64_t time = cluster_.event_time(start);
+    std::set<std::string> down;
+    for (const incident::Suspect* other : history_.blame.active(time, time)) {
+      if (other->harm != incident::Harm::kEndsProcess || other->start >= start) continue;
+      for (const auto& [node, until] : other->victims) {
+        if (!is_witness(node) && until > start) down.insert(cluster_.state().names().node(node));
+      }
+    }
+    if (down.empty() || down.contains(stop.node) ||
+        down.size() != history_.run.start.nodes.size() / 2)
+      return;
+    add(stop.sent, start,
+        {{"majority", "most nodes were down, because the command stopped " + stop.node +
+                          " without waiting for " +
+                          incident::first_few({down.begin(), down.end()})},
+         kRisk,
+         "quorum"});
   }
 
   // Whoever took the last copy away has taken the volume offline.
