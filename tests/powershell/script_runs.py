@@ -120,7 +120,7 @@ class Deep(ScriptTest):
             elseif (Test-Path C:\owner) { Read-Host 'Another copy runs' }"""
         (run,) = self.result("fault sweep", script, "--only", "start:twice")["runs"]
         self.assertEqual(run["verdict"], "pass", run)
-        (page,) = self.folder.glob("runs/*/run-1.html")
+        page = self.folder / "runs/latest/run-1.html"
         self.assertIn("Another copy runs: ", page.read_text())
 
     def test_hashtables_and_random_numbers_repeat_in_another_process(self):
