@@ -1,6 +1,9 @@
 failsim_test(failsim_cli_test
   SOURCES
     program.cc
+    analysis/sweep_output_test.cc
+    analysis/sweep_faults_test.cc
+    analysis/sweep_report_test.cc
     analysis/sweep_test.cc
     backend/client/output_test.cc
     backend/client/registry_test.cc

@@ -1,6 +1,6 @@
 // The groups in which the top-level commands are listed.
 //
-// `failsim --help`, the manual page and docs/reference/commands.md all follow this table, in its
+// `failsim help all`, the manual page and docs/reference/commands.md all follow this table, in its
 // order. Every top-level command belongs to exactly one group; a test checks that.
 #pragma once
 
@@ -27,10 +27,31 @@ inline std::vector<CommandGroup> command_groups() {
        {"cluster", "node", "quorum", "network", "volume", "property"}},
       {"Maintenance and planning", {"upgrade", "backup", "restore", "export", "whatif"}},
       {"Faults and testing",
-       {"fault", "time", "scenario", "simulate", "explore", "matrix", "replay", "check"}},
+       {"run", "fault", "time", "scenario", "simulate", "explore", "matrix", "replay", "check"}},
       {"Remote clients", {"inventory", "ssh-command", "coverage"}},
       {"Help", {"help", "version", "complete"}},
   };
+}
+
+struct EverydayCommand {
+  std::string name;
+  std::string summary;  // It fits on one line of a small terminal.
+};
+
+// `failsim --help` lists only these.
+inline std::vector<EverydayCommand> everyday_commands() {
+  return {{"demo", "Watch live migrations and a failover"},
+          {"up", "Start a cluster"},
+          {"down", "Stop a cluster"},
+          {"status", "Show what is wrong, and where the VMs run"},
+          {"ui", "Open the dashboard"},
+          {"vm", "Create, list, start and stop VMs"},
+          {"migrate", "Live-migrate a VM"},
+          {"node", "Drain, restart or kill a node"},
+          {"fault", "Inject a fault, or sweep your script with faults"},
+          {"explain", "Find out what happened, and why"},
+          {"run", "Run your script once on a temporary cluster"},
+          {"whatif", "Predict what failures would do to your real cluster"}};
 }
 
 // Returns the commands and subcommands of the group that can be run, in the group's order.

@@ -1,10 +1,17 @@
 #include "tools/cli/named_verb.h"
 
 #include <algorithm>
+#include <cctype>
+#include <functional>
 #include <string_view>
 
+#include <boost/algorithm/string/join.hpp>
+#include <boost/algorithm/string/split.hpp>
+
+#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/base/errors.h"
+#include "tools/cli/command_groups.h"
 
 namespace failsim::cli {
 namespace {
@@ -98,12 +105,48 @@ std::string option_meant(const std::string& typed, const CLI::App* app) {
   return nearest(typed, std::vector<std::string_view>(known.begin(), known.end()));
 }
 
-[[noreturn]] void unknown_word(const std::string& word, const CLI::App* app) {
-  const std::string path = path_of(app);
+bool description_has_word(const CLI::App* command, const std::string& word) {
+  std::vector<std::string> words;
+  boost::split(words, failsim::folded(command->get_description()),
+               [](unsigned char letter) { return std::isalnum(letter) == 0; });
+  return is_one_of(word, words);
+}
+
+void find_commands(const CLI::App* group, const std::function<bool(const CLI::App*)>& matches,
+                   std::vector<std::string>& paths) {
+  for (const CLI::App* command : group->get_subcommands(nullptr)) {
+    if (matches(command)) paths.push_back(path_of(command).substr(1));
+    find_commands(command, matches, paths);
+  }
+}
+
+// A user often knows the right word, but not its group: "drain" is in the help of `node pause`.
+std::vector<std::string> related_commands(const std::string& typed, const CLI::App* program) {
+  constexpr std::size_t kMostRelated = 8;
+  constexpr std::size_t kShortestKeyword = 4;
+  const std::string word = failsim::folded(typed);
+  std::vector<std::string> paths;
+  find_commands(program, [&](const CLI::App* one) { return one->get_name() == word; }, paths);
+  const auto is_described = [&](const CLI::App* one) {
+    return one->get_require_subcommand_min() == 0 && description_has_word(one, word);
+  };
+  if (paths.empty() && word.size() >= kShortestKeyword) find_commands(program, is_described, paths);
+  paths.resize(std::min(paths.size(), kMostRelated));
+  return paths;
+}
+
+std::string hint_for_unknown(const std::string& word, const CLI::App* app) {
   const std::string meant = is_option(word) ? option_meant(word, app) : command_meant(word, app);
-  fail_usage("`failsim" + path + "` has no " + (is_option(word) ? "option" : "command") + " \"" +
-                 shortened(word) + "\".",
-             meant.empty() ? "See: failsim" + path + " --help" : "Did you mean \"" + meant + "\"?");
+  if (!meant.empty()) return "Did you mean \"" + meant + "\"?";
+  if (is_option(word) || verb_names(app).empty()) return "See: failsim" + path_of(app) + " --help";
+  if (app->get_parent() != nullptr) return command_choices(app);
+  const std::string related = boost::join(related_commands(word, app), ", ");
+  return (related.empty() ? "" : "Related commands: " + related + ". ") + command_choices(app);
+}
+
+[[noreturn]] void unknown_word(const std::string& word, const CLI::App* app) {
+  fail_usage("`failsim" + path_of(app) + "` has no " + (is_option(word) ? "option" : "command") +
+                 " \"" + shortened(word) + "\".", hint_for_unknown(word, app));
 }
 
 }  // namespace
@@ -138,6 +181,14 @@ const CLI::App* verb_called(const CLI::App& program, const std::vector<std::stri
     app = app->get_subcommand(name);
   }
   return app;
+}
+
+std::string command_choices(const CLI::App* app) {
+  const std::string help = ". See: failsim" + path_of(app) + " --help";
+  if (app->get_parent() != nullptr) return "Its commands: " + boost::join(verb_names(app), ", ") + help;
+  std::vector<std::string> names;
+  for (const EverydayCommand& command : everyday_commands()) names.push_back(command.name);
+  return "Everyday commands: " + boost::join(names, ", ") + help;
 }
 
 std::string path_of(const CLI::App* app) {

@@ -16,6 +16,9 @@ const CLI::App* named_verb(const CLI::App& program, int count, const char* const
 // The verb or group of these names, and of nothing else; a usage error for one that there is not.
 const CLI::App* verb_called(const CLI::App& program, const std::vector<std::string>& names);
 
+// Returns a hint that lists the commands of a group, or the everyday commands of the program.
+std::string command_choices(const CLI::App* app);
+
 // " migrate cancel", or nothing for the program itself.
 std::string path_of(const CLI::App* app);
 

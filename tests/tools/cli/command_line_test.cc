@@ -78,7 +78,7 @@ TEST(CommandGroups, ContainEveryCommandExactlyOnce) {
 }
 
 TEST_F(CommandLineTest, HelpListsTheCommandsInTheirGroups) {
-  const std::string help = run("--help").out;
+  const std::string help = run("help all").out;
   std::size_t at = 0;
   for (const CommandGroup& group : command_groups()) {
     at = help.find("\n" + group.title + ":\n", at);
@@ -89,6 +89,26 @@ TEST_F(CommandLineTest, HelpListsTheCommandsInTheirGroups) {
     }
   }
   EXPECT_NE(run("vm --help").out.find("\nSubcommands:\n  create "), std::string::npos);
+}
+
+TEST_F(CommandLineTest, HelpShowsTheEverydayCommandsOnOneScreen) {
+  const std::string help = run("--help").out;
+  EXPECT_LT(std::ranges::count(help, '\n'), 24);
+  EXPECT_NE(help.find("failsim help all"), std::string::npos);
+  for (const EverydayCommand& command : everyday_commands()) {
+    EXPECT_NE(help.find("\n  " + command.name + " "), std::string::npos) << command.name;
+    EXPECT_EQ(std::ranges::count(all_verbs(), command.name, &Verb::path), 1) << command.name;
+  }
+}
+
+TEST_F(CommandLineTest, AGuessedCommandLeadsToTheRightOne) {
+  expect_refused("sweep", 64, "Related commands: fault sweep.");
+  expect_refused("kill node-1", 64, "node kill");
+  expect_refused("drain node-1", 64, "node pause");
+  expect_refused("Dashboard", 64, "Related commands: ui");
+  expect_refused("node bounce", 64, " restart");
+  expect_refused("launch", 64, " up,");
+  expect_refused("snapshot", 64, "Its commands: save");
 }
 
 TEST_F(CommandLineTest, HelpIsAVerbToo) {
