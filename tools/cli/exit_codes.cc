@@ -18,7 +18,7 @@ constexpr ExitCode kExitCodes[] = {
     {kExitFailed,
      "the command was rejected or failed. For a scenario or simulation, the run violated an "
      "invariant, failed an expectation or produced unexpected events. For a fault sweep, a run "
-     "failed"},
+     "failed. `failsim run` passes on the exit code of its program, unless that is 0"},
     {of(history::Verdict::kLiveness),
      "a scenario or simulation violated a liveness requirement: something did not happen in time"},
     {of(history::Verdict::kInconclusive),

@@ -300,7 +300,8 @@ std::string limits_page() {
 constexpr std::string_view kRealisticHead = R"(# What `--realistic` changes
 
 By default, failsim is more convenient than Windows, which can hide the bugs of a script. `--realistic` turns these
-conveniences off. It is an option of `up`, `whatif` and `fault sweep`. Scenarios and cluster files have the key
+conveniences off. It is an option of `up`, `whatif`, `run` and `fault sweep`, and the default of `--script`.
+Scenarios and cluster files have the key
 `realistic: true`. Unless you name a [profile](properties.md#profiles), the newest one applies.
 
 The preset only changes the defaults of the cluster properties below, so `--set RebootTime=60000` works with or without
