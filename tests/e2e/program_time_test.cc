@@ -77,6 +77,23 @@ TEST_F(CommandRun, PromptsTakeTheirAnswersAndOtherReadersFindNoInput) {
   EXPECT_EQ(cli::read_file(base_ / "got"), "1 HV01 2 2\n");
 }
 
+TEST_F(CommandRun, APromptOfTheBaselineFindsNoInputAndHidesNoFailure) {
+  EXPECT_EQ(run_script("'" FAILSIM_PROGRAM "' node pause node-1 &>/dev/null; read x; exit 0",
+                       "--on virtual --fault 1:refused"),
+            "false-success")
+      << shown_;
+}
+
+TEST_F(CommandRun, AFaultStrikesARequestToTheControlEndpoint) {
+  const std::string script = R"(python3 -c '
+import json, os, urllib.request as web
+url = json.load(open(os.environ["FAILSIM_DIR"] + "/endpoints.json"))["url"]
+headers = {"Authorization": "Bearer " + open(os.environ["FAILSIM_TOKEN_FILE"]).read().strip()}
+request = web.Request(url + "/v1/nodes/node-1/pause", headers=headers, method="POST")
+web.build_opener(web.ProxyHandler({})).open(request)')";
+  EXPECT_EQ(run_script(script, "--on virtual --fault 1:refused"), "gave-up") << shown_;
+}
+
 TEST_F(CommandRun, AFloodOfOutputIsStopped) {
   EXPECT_EQ(run_script("yes $(seq 1000)"), "hang");
   EXPECT_NE(shown_.find("wrote more than 16 MiB of output"), std::string::npos);

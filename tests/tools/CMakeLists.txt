@@ -3,6 +3,8 @@ failsim_test(failsim_cli_test
     program.cc
     analysis/sweep_output_test.cc
     analysis/sweep_faults_test.cc
+    analysis/sweep_fuzz_test.cc
+    ${PROJECT_SOURCE_DIR}/tests/fuzz/sweep_fuzz.cc
     analysis/sweep_report_test.cc
     analysis/sweep_test.cc
     backend/client/output_test.cc
@@ -45,6 +47,7 @@ failsim_test(failsim_cli_test
   LABELS unit)
 target_compile_definitions(failsim_cli_test PRIVATE
   FAILSIM_DOCS="${PROJECT_SOURCE_DIR}/docs"
+  FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_PROMISES="${CMAKE_CURRENT_SOURCE_DIR}/promises"
   FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(failsim_cli_test failsim failsim-node)

@@ -84,6 +84,7 @@ void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
   start.environment = environment_;
   start.copies = runs_twice(plan.faults) ? 2 : 1;
   start.keeps_files = keeps_files;
+  start.input = plan.input;
   start.on_output = plan.on_output;
   std::vector<ProgramEnd> ends =
       run_within(time_limit_of(options_, plan.usual, faults.added_time()), *program_, clock,

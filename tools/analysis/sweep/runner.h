@@ -19,6 +19,7 @@ struct RunPlan {
   Case faults = {};
   std::vector<TimedFault> timed_faults = {};
   std::optional<UsualDuration> usual = {};
+  CommandInput input = CommandInput::kStopsAtPrompt;
   std::chrono::milliseconds delay{0};  // The cluster is idle for this long before the run.
   // A stop kills the program. The run is then returned at once, without its end state.
   std::stop_token stop = {};

@@ -27,9 +27,10 @@ namespace beast = boost::beast;
 namespace http = beast::http;
 
 constexpr std::uint64_t kMaximumAnswer = std::uint64_t{256} << 20;
+constexpr const char* kPlainUserAgent = "failsim/" FAILSIM_VERSION;
 
 std::string& user_agent() {
-  static std::string name = "failsim/" FAILSIM_VERSION;
+  static std::string name = kPlainUserAgent;
   return name;
 }
 
@@ -37,14 +38,14 @@ std::string& user_agent() {
 // operations only.
 class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  Exchange(asio::io_context& context, const HttpRequest& request,
+  Exchange(asio::io_context& context, const HttpRequest& request, const std::string& agent,
            std::function<void(HttpAnswer)> done)
       : stream_(context), secret_(request.secret), done_(std::move(done)) {
     message_.method_string(request.method);
     message_.target(request.target);
     message_.version(11);
     message_.set(http::field::host, request.address + ":" + std::to_string(request.port));
-    message_.set(http::field::user_agent, user_agent());
+    message_.set(http::field::user_agent, agent);
     if (!request_origin().empty() && request_origin().size() <= node::kLongestOrigin)
       message_.set("Request-Origin", as_one_line(request_origin()));
     message_.keep_alive(false);
@@ -153,15 +154,17 @@ bool is_sweep_process() {
 HttpAnswer exchange(const HttpRequest& request) {
   asio::io_context context;
   HttpAnswer answer;
-  begin_exchange(context, request,
-                 [&answer](HttpAnswer received) { answer = std::move(received); });
+  const auto keep = [&answer](HttpAnswer received) { answer = std::move(received); };
+  std::make_shared<Exchange>(context, request, user_agent(), keep)->begin();
   context.run();
   return answer;
 }
 
+// The control endpoint passes requests on with this function. Its process may be a fork of a sweep,
+// whose User-Agent would exempt them from interception.
 std::function<void()> begin_exchange(asio::io_context& context, const HttpRequest& request,
                                      std::function<void(HttpAnswer)> done) {
-  const auto begun = std::make_shared<Exchange>(context, request, std::move(done));
+  const auto begun = std::make_shared<Exchange>(context, request, kPlainUserAgent, std::move(done));
   begun->begin();
   return [weak = std::weak_ptr(begun)] {
     if (const auto under_way = weak.lock()) under_way->close();

@@ -19,7 +19,8 @@ Environment environment_for(const Client& client, const fs::path& folder) {
   const ClusterDirectory& directory = client.directory();
   const fs::path program = fs::read_symlink("/proc/self/exe");
   std::vector<std::string> urls;
-  std::string addresses = "127.0.0.1," + client.description().subnet + ".0/24";
+  std::string addresses = "127.0.0.1," + client.description().subnet + ".0/24," +
+                          client.description().control_address();
   for (const NodeId node : directory.nodes()) {
     urls.push_back("http://" + client.description().node_address(node) + ":" +
                    std::to_string(kApiPort));

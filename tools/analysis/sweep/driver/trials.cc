@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <sstream>
+#include <utility>
 
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/driver/interruption.h"
@@ -24,10 +25,20 @@ const Case& case_ending_with(const std::vector<Case>& cases, const std::string& 
   for (const Case& one : cases) names.push_back(name_of({one.back()}));
   const std::string near =
       nearest(typed, std::vector<std::string_view>(names.begin(), names.end()));
+  const auto example = std::ranges::min_element(cases, {}, [](const Case& one) {
+    return std::pair(interrupts(one) || runs_twice(one), !one.back().request.is_action());
+  });
   fail_usage("The program has no case \"" + typed + "\".",
              !near.empty()   ? "Did you mean \"" + near + "\"?"
              : names.empty() ? ""
-                             : "A case is written like " + names.front() + ".");
+                             : "A case is written like " + name_of({example->back()}) + ".");
+}
+
+// A prompt that also appears without a fault must not end a run, which would then always pass.
+RunPlan prepared_plan(RunPlan plan, const Preparation& preparation) {
+  plan.usual = preparation.usual;
+  if (preparation.reads_input) plan.input = CommandInput::kEmpty;
+  return plan;
 }
 
 // Harm is certain, even if the run is otherwise incomplete.
@@ -53,9 +64,9 @@ void check_case_name(const std::string& typed) {
 }
 
 Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs) const {
-  const Run& one = run_once({}, first, runs);
+  RunPlan plan{.input = CommandInput::kEndsWhenRead};
+  const Run& one = run_once(plan, first, runs);
   check_baseline(one);
-  RunPlan plan;
   if (one.changes.empty() && one.power_actions.empty())
     plan.delay = options_.is_virtual ? kVirtualMonitorDelay : kRealMonitorDelay;
   const Run& two = run_once(plan, second, runs);
@@ -64,6 +75,7 @@ Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs)
   preparation.baseline = baseline_of(one, two);
   preparation.usual = {std::max(one.program.duration, two.program.duration),
                        std::max(one.program.real_duration, two.program.real_duration)};
+  preparation.reads_input = one.program.has_met_end_of_input || two.program.has_met_end_of_input;
   preparation.cases = cases_of(one, two);
   return preparation;
 }
@@ -75,7 +87,7 @@ Case Trials::case_named(const std::string& typed, const Preparation& preparation
   if (plus == std::string::npos) return first;
   std::list<Run> runs;
   const std::vector<Case> pairs =
-      cases_after(first, run_once({.faults = first, .usual = preparation.usual}, runner, runs));
+      cases_after(first, run_once(prepared_plan({.faults = first}, preparation), runner, runs));
   return case_ending_with(pairs, typed.substr(plus + 1));
 }
 
@@ -98,7 +110,7 @@ Trial Trials::perform(RunPlan plan, const Preparation* preparation, Runner& runn
 
 void Trials::run_and_judge(RunPlan plan, const Preparation* preparation, Runner& runner,
                            std::list<Run>& runs, Trial& trial) const {
-  if (preparation != nullptr) plan.usual = preparation->usual;
+  if (preparation != nullptr) plan = prepared_plan(plan, *preparation);
   const Run& run = run_once(plan, runner, runs);
   trial.judgement = preparation == nullptr ? judge_alone(run) : judge(preparation->baseline, run);
   trial.doubt = doubt_about(run, trial.judgement);

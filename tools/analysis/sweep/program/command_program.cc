@@ -70,8 +70,10 @@ class CommandProgram : public Program {
 
   std::vector<ProgramEnd> run(RunClock& clock, const ProgramStart& start) override {
     const auto launch = [&](std::size_t /*index*/) {
-      PromptPipe prompts(options_.answers);
       Environment environment = with_clock(start.environment, clock, folder_);
+      if (options_.answers.empty() && start.input == CommandInput::kEmpty)
+        return std::make_unique<RunningCommand>(options_.command, environment, std::nullopt);
+      PromptPipe prompts(options_.answers, start.input);
       environment[preload::kPromptPipeVariable] = std::to_string(prompts.inode());
       return std::make_unique<RunningCommand>(options_.command, environment, std::move(prompts));
     };

@@ -1,5 +1,6 @@
 #include "tools/analysis/sweep/program/process_status.h"
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 #include <vector>
@@ -20,6 +21,10 @@ std::string status_line(const fs::path& file) {
   std::string line;
   std::getline(std::ifstream(file), line);
   return line;
+}
+
+std::string link_to_pipe(ino_t pipe) {
+  return "pipe:[" + std::to_string(pipe) + "]";
 }
 
 struct TreeMembers {
@@ -57,7 +62,6 @@ std::chrono::milliseconds processor_time_of_tree(pid_t root) {
 }
 
 std::optional<PipeReader> find_pipe_reader(pid_t root, ino_t pipe) {
-  const std::string name = "pipe:[" + std::to_string(pipe) + "]";
   for (const fs::path& thread : members_of_tree(root).threads) {
     std::istringstream call(status_line(thread / "syscall"));
     long number = 0;
@@ -66,10 +70,19 @@ std::optional<PipeReader> find_pipe_reader(pid_t root, ino_t pipe) {
     std::size_t bytes = 0;
     if (!(call >> number >> std::hex >> file >> buffer >> bytes) || number != SYS_read) continue;
     std::error_code ended;
-    if (fs::read_symlink(thread / "fd" / std::to_string(file), ended) == name)
+    if (fs::read_symlink(thread / "fd" / std::to_string(file), ended) == link_to_pipe(pipe))
       return PipeReader{fs::read_symlink(thread / "exe", ended).filename(), bytes};
   }
   return std::nullopt;
+}
+
+bool is_input_of_ssh(pid_t root, ino_t pipe) {
+  return std::ranges::any_of(members_of_tree(root).processes, [pipe](pid_t process) {
+    const fs::path folder = folder_of_process(process);
+    std::error_code ended;
+    return fs::read_symlink(folder / "exe", ended).filename() == "ssh" &&
+           fs::read_symlink(folder / "fd/0", ended) == link_to_pipe(pipe);
+  });
 }
 
 bool shows_system_calls(pid_t child) {

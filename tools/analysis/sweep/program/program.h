@@ -31,6 +31,13 @@ enum class StopReason : std::uint8_t {
   kComputerOff
 };
 
+// This decides what a command finds on its standard input if no --answer is given.
+enum class CommandInput : std::uint8_t {
+  kStopsAtPrompt,
+  kEndsWhenRead,  // The first reader finds the end of the file, even at a prompt.
+  kEmpty
+};
+
 // The output from `offset` up to the next mark was written at this time of the RunClock.
 struct OutputMark {
   std::size_t offset = 0;
@@ -43,6 +50,7 @@ struct ProgramEnd {
   StopReason stopped = StopReason::kNone;
   std::string prompt;       // This is the question that had no answer.
   std::string stop_detail;  // If it is set, ending_text() returns it.
+  bool has_met_end_of_input = false;
 
   std::chrono::milliseconds limit{0};
   std::chrono::milliseconds duration{0};  // The RunClock measures this and the limit.
@@ -65,6 +73,7 @@ struct ProgramStart {
   std::chrono::milliseconds limit{0};
   std::size_t copies = 1;    // They run at the same time.
   bool keeps_files = false;  // A script finds its folder as the previous run has left it.
+  CommandInput input = CommandInput::kStopsAtPrompt;
   // Any thread may request the stop. When request_stop() returns, the program can do nothing more.
   std::stop_token kill;
   std::function<void(std::string_view)> on_output;  // It may be empty.

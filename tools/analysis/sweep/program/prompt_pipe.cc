@@ -35,7 +35,10 @@ std::string prompt_in(std::string shown) {
 
 }  // namespace
 
-PromptPipe::PromptPipe(const std::vector<PromptAnswer>& answers) : answers_(answers) {
+PromptPipe::PromptPipe(const std::vector<PromptAnswer>& answers, CommandInput input)
+    : answers_(answers),
+      has_answers_(!answers.empty()),
+      ends_when_read_(answers.empty() && input == CommandInput::kEndsWhenRead) {
   int ends[2];
   struct stat status = {};
   if (::pipe2(ends, O_CLOEXEC) != 0 || ::fstat(ends[0], &status) != 0)
@@ -50,11 +53,13 @@ void PromptPipe::serve(pid_t root, ProgramEnd& end, const std::function<void()>&
   if (!shows_system_calls(root)) write_end_ = {};
   if (write_end_.get() < 0) return;
   const std::optional<PipeReader> reader = find_pipe_reader(root, inode_);
-  if (!reader) return;
+  // Closing the pipe for ssh would take the answers away from later prompts.
+  if (!reader && (has_answers_ || !is_input_of_ssh(root, inode_))) return;
   read_output();
   const std::size_t length = std::min(end.output.size() - answered_until_, kLongestPrompt);
   const std::string shown = printable(end.output.substr(end.output.size() - length));
-  if (!is_asking(*reader, shown)) {
+  if (!reader || ends_when_read_ || !is_asking(*reader, shown)) {
+    end.has_met_end_of_input = true;
     write_end_ = {};
     return;
   }

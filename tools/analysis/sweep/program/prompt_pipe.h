@@ -13,7 +13,7 @@ namespace failsim::cli::sweep {
 
 class PromptPipe {
  public:
-  explicit PromptPipe(const std::vector<PromptAnswer>& answers);
+  PromptPipe(const std::vector<PromptAnswer>& answers, CommandInput input);
 
   int input() const { return read_end_.get(); }
   ino_t inode() const { return inode_; }
@@ -24,6 +24,8 @@ class PromptPipe {
 
  private:
   Answers answers_;
+  bool has_answers_;
+  bool ends_when_read_;
   FileDescriptor read_end_;
   FileDescriptor write_end_;
   ino_t inode_ = 0;

@@ -32,6 +32,7 @@ Preparation preparation_in(const json::object& stored) {
                        std::chrono::milliseconds(number_at(stored, "real_ms"))};
   for (const json::value& one : stored.at("cases").as_array())
     preparation.cases.push_back(case_from_json(one));
+  preparation.reads_input = stored.at("reads_input").as_bool();
   preparation.shown = stored.at("shown").as_object();
   preparation.start_time_ns = stored.at("start_time_ns").to_number<std::int64_t>();
   return preparation;
@@ -58,6 +59,7 @@ void save_preparation(const fs::path& report, const Preparation& preparation,
                     {"baseline", baseline_to_json(preparation.baseline)},
                     {"duration_ms", preparation.usual.on_cluster_clock.count()},
                     {"real_ms", preparation.usual.real.count()},
+                    {"reads_input", preparation.reads_input},
                     {"cases", std::move(cases)},
                     {"shown", preparation.shown},
                     {"start_time_ns", preparation.start_time_ns}});

@@ -16,8 +16,9 @@ namespace failsim::cli::sweep {
 struct Preparation {
   Baseline baseline;
   UsualDuration usual;
-  std::vector<Case> cases;  // These are the cases of all kinds that have one fault.
-  json::object shown;       // This is the field `baseline` of the result.
+  bool reads_input = false;  // The command reads its standard input even without a fault.
+  std::vector<Case> cases;   // These are the cases of all kinds that have one fault.
+  json::object shown;        // This is the field `baseline` of the result.
   std::int64_t start_time_ns = 0;
 };
 

@@ -76,8 +76,8 @@ Result<Words> powershell_mounts() {
                  "/dotnet"};
   }
   return Error{Code::kNotFound, "Scripts need PowerShell 7, and it is not installed.",
-               "Install it, for example by 'dotnet tool install --global PowerShell', and start "
-               "failsim again."};
+               "With the .NET 10 SDK, install it by 'dotnet tool install --global PowerShell "
+               "--version 7.6.10', and start failsim again."};
 }
 
 Words system_mounts() {
@@ -237,7 +237,7 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
   if (!bubblewrap) {
     return Error{Code::kNotFound, "Scripts need bubblewrap, and it is not installed.",
-                 "Install it by 'apt install bubblewrap', and start failsim again."};
+                 "Install it by 'sudo apt install bubblewrap', and start failsim again."};
   }
   Sandbox sandbox;
   sandbox.folder_ = remote_folder(directory);

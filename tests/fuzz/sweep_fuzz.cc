@@ -1,0 +1,69 @@
+// Takes any text as a timed fault, as the headers that name a request's sender, as two outputs that
+// a form feed separates, and as a stored case.
+#include <exception>
+#include <string>
+
+#include <boost/json/parse.hpp>
+
+#include "tests/fuzz/target.h"
+#include "tools/analysis/sweep/driver/timed_faults.h"
+#include "tools/analysis/sweep/faults/cases.h"
+#include "tools/analysis/sweep/judge/output_pattern.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+void fuzz_timed_fault(const std::string& text) {
+  try {
+    const TimedFault fault = parse_timed_fault(text);
+    require(fault.delay.count() >= 0);
+    require(parse_timed_fault(fault.line + " at=5m").delay == std::chrono::minutes(5));
+  } catch (const Failure& failure) {
+    require(!failure.error.message.empty());
+  }
+}
+
+// These two characters separate the parts of a case's name.
+void fuzz_sender(const std::string& text) {
+  const json::object message = {{"operation", "listVms"},
+                                {"method", "GET"},
+                                {"target", "/v1/vms"},
+                                {"agent", text},
+                                {"origin", text}};
+  Request request = describe_request(message, {});
+  name_read(request);
+  require(!request.name.empty() && request.name.find_first_of(":+") == std::string::npos);
+}
+
+void fuzz_outputs(const std::string& text) {
+  const std::string first = text.substr(0, text.find('\f'));
+  const std::string second = text.substr(first.size());
+  const checks::OutputPattern pattern = checks::output_pattern(first, second);
+  require(checks::is_like(pattern, first) && checks::is_like(pattern, second));
+}
+
+void fuzz_stored_case(const std::string& text) {
+  Case faults;
+  try {
+    faults = case_from_json(json::parse(text));
+  } catch (const Failure&) {
+    return;
+  } catch (const std::exception&) {
+    return;
+  }
+  const Case again = case_from_json(case_to_json(faults));
+  require(case_to_json(again) == case_to_json(faults));
+  require(name_of(again) == name_of(faults) && sentence_of(again) == sentence_of(faults));
+}
+
+}  // namespace
+}  // namespace failsim::cli::sweep
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string text(data, data + size);
+  failsim::cli::sweep::fuzz_timed_fault(text);
+  failsim::cli::sweep::fuzz_sender(text);
+  failsim::cli::sweep::fuzz_outputs(text);
+  failsim::cli::sweep::fuzz_stored_case(text);
+  return 0;
+}
