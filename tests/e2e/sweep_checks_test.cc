@@ -79,6 +79,23 @@ TEST_F(SweepChecks, WarnOfACrashInTheBaseline) {
   EXPECT_EQ(result_.at("warnings").at(0).at("text"), "VM web was restarted");
 }
 
+TEST_F(DeepSweepChecks, WarnOfAForgottenCleanUp) {
+  const std::string setting = "f property set cluster AutoBalancerLevel 3;";
+  const std::string pause = "f node pause A; f node resume A;";
+  const std::string stop = "f vm shutdown web;";
+  const std::string checkpoint = "f checkpoint create web --name cold;";
+  EXPECT_EQ(outcome("1:refused", setting + pause + stop + checkpoint), "gave-up");
+  EXPECT_EQ(result_.at("warnings").at(0).at("check"), "changed property");
+  EXPECT_EQ(result_.at("warnings").at(1).at("check"), "off");
+  EXPECT_EQ(outcome("1:refused", pause + setting + checkpoint + stop), "gave-up");
+  EXPECT_EQ(result_.at("warnings"), json::array());
+}
+
+TEST_F(DeepSweepChecks, MarkACleanUpThatARetryWouldFinish) {
+  EXPECT_EQ(outcome("2:refused", "f vm shutdown web; f vm start web"), "gave-up");
+  EXPECT_EQ(swept().at("unfinished").at(0).at("check"), "not retried");
+}
+
 TEST_F(SweepChecks, DoNotBlameTheProgramForAConditionThatTheFaultBreaks) {
   EXPECT_EQ(outcome("1:quorum-lost", "f node pause A || { sleep 2; exit 1; }",
                     {"--always", "cluster.quorum", "--for", "10m"}),
@@ -139,6 +156,14 @@ TEST_F(DeepSweepChecks, FindBugsInDrainsAndPatches) {
        "harm majority",
        "gave-up",
        {"--set", "DynamicQuorum=1"}},
+      {"IgnoresALostWitness",
+       "start:witness-lost",
+       "[#is 'resource(\"File Share Witness\").state == Online';] f node drain B; f node restart B "
+       "--force; f node resume B",
+       "harm majority",
+       "gave-up",
+       {"--set", "DynamicQuorum=1", "--setup",
+        "failsim node evict A && failsim quorum set --witness share"}},
       {"IgnoresAFailedDrain", "1:migration-fails",
        "f node drain B [|| true#]; cycle B; f node resume B", "harm restarted", "gave-up"},
       {"ForcesADrain", "1:migration-fails", "f node drain B [--force#]; f node resume B",
@@ -163,6 +188,39 @@ TEST_F(DeepSweepChecks, FindBugsInDrainsAndPatches) {
        "[#is 'node(B).state == Up' || exit 0;] f node drain B; f node resume B", "harm resumed",
        "done"},
   });
+}
+
+TEST_F(DeepSweepChecks, FindDeletedObjects) {
+  expect_found({
+      {"DeletesAGroupThatStaysOffline",
+       "2:refused",
+       "f group offline g; f group online g || { [f group delete g;#] exit 1; }",
+       "harm missing group",
+       "gave-up",
+       {"--setup", "failsim group create g"}},
+      {"RemovesTheRoleOfAVm", "1:refused",
+       "f migrate web --to A || { [f vm set web --clustered off;#] exit 1; }", "harm missing group",
+       "gave-up"},
+      {"DeletesAnotherVmInItsSecondRun",
+       "1:interrupt",
+       "if f vm show old; then f vm delete old; [else f vm delete new;#] fi",
+       "harm rerun missing VM",
+       "done",
+       {"--setup", "failsim vm create old && failsim vm create new"}},
+  });
+  EXPECT_EQ(outcome("2:refused", "f vm rename web --to old; f vm rename old --to web"), "gave-up");
+}
+
+TEST_F(DeepSweepChecks, ApplyTheUsersChecksOnceALastingFaultIsHealed) {
+  const std::string marker = "'" + (base_ / "failed").string() + "'";
+  EXPECT_TRUE(outcome("start/C:node-dead",
+                      "f migrate web --to C || { touch " + marker + "; exit 1; }",
+                      {"--rerun", "--check", "test ! -e " + marker})
+                  .starts_with("false-success rerun check"))
+      << result_;
+  EXPECT_EQ(outcome("start/C:node-paused", "f migrate web --to C",
+                    {"--rerun", "--expect", "vm(sql).owner == C"}),
+            "done");
 }
 
 TEST_F(DeepSweepChecks, FindBugsInBackups) {

@@ -140,6 +140,29 @@ void learn_differences(const Run& first, const Run& second, Baseline& baseline) 
   compare(again, baseline.differences);
 }
 
+// A change that only prepares for other work is rarely meant to stay.
+void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
+  const Sent* maintenance = history.last_accepted({"pauseNode"});
+  for (const auto& [key, one] : baseline.differences) {
+    if (maintenance == nullptr || one.kind != "property" || !one.owner.empty()) continue;
+    const Sent* change = history.last_accepted(one.topic);
+    if (change == nullptr || change > maintenance) continue;
+    baseline.warnings.push_back(problem_at(
+        change, "changed property",
+        "property " + one.name + " is changed before a node is paused, and is never restored"));
+  }
+  for (const auto& [name, role] : baseline.roles) {
+    const auto first = history.run.start.roles.find(name);
+    if (first == history.run.start.roles.end() || first->second.state != "Running" ||
+        role.state.empty() || role.state == "Running")
+      continue;
+    const Sent* stop = history.last_accepted({std::string(kRolePower), bare_name(name)});
+    if (stop == nullptr || stop == history.last_accepted({"", bare_name(name)})) continue;
+    baseline.warnings.push_back(problem_at(
+        stop, "off", role_text(name) + " is stopped for a change, and is never started again"));
+  }
+}
+
 }  // namespace
 }  // namespace checks
 
@@ -197,6 +220,7 @@ Baseline baseline_of(const Run& first, const Run& second) {
   checks::learn_milestones(one, other, baseline);
   checks::learn_states(one, *second.end, baseline);
   checks::learn_differences(first, second, baseline);
+  checks::warn_of_leftovers(one, baseline);
   return baseline;
 }
 

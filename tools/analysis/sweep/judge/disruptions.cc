@@ -26,7 +26,7 @@ class DisruptionSearch {
     }
     check_maintenance();
     for (const OwnStop& stop : history_.stops) {
-      if (!history_.lost_nodes.empty()) check_majority(stop);
+      if (!history_.lost_nodes.empty() || has_lost_witness()) check_majority(stop);
     }
     for (const incident::Record* event : history_.events) {
       if (is(*event, "vm-state") && field(*event, "from") == "Running") check_vm_stop(*event);
@@ -75,7 +75,9 @@ class DisruptionSearch {
     add(stop.sent, cluster_.plain_time(time), {{"quorum", text}, kDamage, "quorum"});
   }
 
-  // Dynamic quorum may let a minority of the nodes go on, but only if it has the remaining votes.
+  bool has_lost_witness() const { return history_.has_fault(FaultEffect::kTakesWitness); }
+
+  // Dynamic quorum may let a minority of the voters go on, but only if it has the remaining votes.
   void check_majority(const OwnStop& stop) {
     const std::int64_t start = stop.suspect->start;
     const std::int64_t time = cluster_.event_time(start);
@@ -86,11 +88,12 @@ class DisruptionSearch {
         if (!is_witness(node) && until > start) down.insert(cluster_.state().names().node(node));
       }
     }
-    if (down.empty() || down.contains(stop.node) ||
-        down.size() != history_.run.start.nodes.size() / 2)
-      return;
+    const std::size_t nodes = history_.run.start.nodes.size();
+    // The witness votes only beside an even number of nodes.
+    if (has_lost_witness() && nodes % 2 == 0) down.insert("the witness");
+    if (down.empty() || down.contains(stop.node) || down.size() != nodes / 2) return;
     add(stop.sent, start,
-        {{"majority", "most nodes were down, because the command stopped " + stop.node +
+        {{"majority", "most voters were down, because the command stopped " + stop.node +
                           " without waiting for " +
                           incident::first_few({down.begin(), down.end()})},
          kRisk,

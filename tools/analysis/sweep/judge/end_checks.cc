@@ -7,6 +7,7 @@
 
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
+#include "tools/analysis/sweep/judge/judgement.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {
@@ -140,8 +141,16 @@ class EndCheck {
     });
   }
 
+  // If only one request went wrong, the cluster would have allowed a second attempt.
+  void not_restored(const Topic& topic, std::string check, std::string text) {
+    const bool could_retry = run_.program.exit.value_or(0) != 0 && run_.faults.size() == 1 &&
+                             (history_.has_fault(FaultEffect::kFailsRequest) ||
+                              history_.has_fault(FaultEffect::kHidesAnswer));
+    undone(topic, could_retry ? kNotRetried : std::move(check), std::move(text));
+  }
+
   void left_changed(const Topic& topic, std::string check, std::string text) {
-    if (could_not_restore(topic)) return undone(topic, std::move(check), std::move(text));
+    if (could_not_restore(topic)) return not_restored(topic, std::move(check), std::move(text));
     harm(topic, std::move(check), std::move(text));
   }
 
@@ -186,9 +195,11 @@ class EndCheck {
                            last->intent.may_restore() == is_serving(wanted.state);
     if (is_struck && (last == nullptr || has_asked)) return;
     const std::string text = role_text(name) + " is " + role.state;
-    if (is_serving(first.state) && is_serving(wanted.state) && !could_not_restore(power))
-      return harm(power, "off", text + ", which the fault does not explain");
-    undone(power, "state", text + " instead of " + wanted.state);
+    const std::string difference = text + " instead of " + wanted.state;
+    if (!is_serving(first.state) || !is_serving(wanted.state))
+      return undone(power, "state", difference);
+    if (could_not_restore(power)) return not_restored(power, "state", difference);
+    harm(power, "off", text + ", which the fault does not explain");
   }
 
   void check_owner(const std::string& name, const std::string& first, const std::string& wanted,
@@ -269,15 +280,7 @@ class EndCheck {
   void check_unwanted(const Difference& one) {
     const std::string object = one.kind + " " + one.name;
     const bool is_temporary = requests_in_baseline(one.topic) > 1;
-    if (one.is_deletion()) {
-      // A second run rightly prunes once more, and a storage move takes its disks along.
-      if ((is_repeated_ && baseline_does_alike(one, false)) || is_moved_disk(one)) return;
-      const bool is_data =
-          one.kind == "VM" || one.kind == "checkpoint" || one.kind == "virtual hard disk";
-      if (is_temporary && !is_data)
-        return left_changed(one.topic, "missing " + one.kind, object + " is missing");
-      return harm(one.topic, "missing " + one.kind, object + " is missing");
-    }
+    if (one.is_deletion()) return check_deletion(one, is_temporary);
     if (one.is_creation()) {
       const bool is_duplicate = baseline_does_alike(one, true);
       const bool is_of_extra_vm =
@@ -292,10 +295,43 @@ class EndCheck {
     if (baseline_.differences.contains(one.object_key) != one.is_of_new_object) return;
     if (one.field == "vm_id")
       return harm({"deleteVm", one.name}, "missing VM", object + " was deleted and created again");
+    if (has_lost_role(one))
+      return harm({"setVm", one.name}, "missing group", object + " was removed from the cluster");
     const std::string text = changed_text(one, one.after, one.before);
     if (is_temporary && !one.is_of_new_object)
       return left_changed(one.topic, "changed " + one.kind, text);
     undone(one.topic, "changed " + one.kind, text);
+  }
+
+  void check_deletion(const Difference& one, bool is_temporary) {
+    // A second run of a rotation rightly prunes once more, and a storage move takes its disks
+    // along.
+    const bool is_rotated = baseline_does_alike(one, false) && baseline_does_alike(one, true);
+    if ((is_repeated_ && is_rotated) || is_moved_disk(one)) return;
+    const bool is_data = (one.kind == "VM" && !is_renamed_vm(one.name)) ||
+                         one.kind == "checkpoint" || one.kind == "virtual hard disk";
+    const bool is_put_back = std::ranges::any_of(baseline_.changes, [&one](const Intent& change) {
+      return change.is_about(one.topic) && change.is_about({"create|add|rename|changeRecords"});
+    });
+    const std::string text = one.kind + " " + one.name + " is missing";
+    if (is_temporary && is_put_back && !is_data)
+      return left_changed(one.topic, "missing " + one.kind, text);
+    harm(one.topic, "missing " + one.kind, text);
+  }
+
+  bool is_renamed_vm(const std::string& name) const {
+    const auto* before = run_.start.cluster.vm(name);
+    for (const auto& [key, vm] : end_.cluster.vms()) {
+      if (before != nullptr && vm->vm_id() == before->vm_id()) return true;
+    }
+    return false;
+  }
+
+  // The baseline needs two requests to take a VM out of the cluster and to add it again.
+  bool has_lost_role(const Difference& one) const {
+    if (one.field != "is_clustered" || one.is_of_new_object) return false;
+    const auto* vm = end_.cluster.vm(one.name);
+    return vm != nullptr && vm->is_unclustered() && requests_in_baseline({"setVm", one.name}) < 2;
   }
 
   bool is_moved_disk(const Difference& one) const {

@@ -12,6 +12,9 @@
 
 namespace failsim::cli::sweep {
 
+// This check marks an unfinished clean-up that one failed request has defeated.
+inline constexpr const char* kNotRetried = "not retried";
+
 enum class Outcome : std::uint8_t { kDone, kGaveUp, kAskedOperator, kFalseSuccess, kHarm, kHang };
 inline constexpr std::array<std::string_view, 6> kOutcomeNames = {
     "done", "gave-up", "asked-operator", "false-success", "harm", "hang"};

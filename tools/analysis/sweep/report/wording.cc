@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
+#include "tools/analysis/sweep/judge/judgement.h"
 
 namespace failsim::cli::sweep::wording {
 namespace {
@@ -150,6 +151,7 @@ std::string not_run_sentence(const json::object& result) {
 }
 
 std::vector<std::string> notes_of(const json::object& result) {
+  Tally not_retried;
   Tally unfinished;
   Tally prompts;
   std::size_t inexact = 0;
@@ -157,11 +159,19 @@ std::vector<std::string> notes_of(const json::object& result) {
   for (const json::value& run : runs) {
     if (!run.at("outcome").is_null() && !run.at("exact_time").as_bool()) ++inexact;
     if (run.at("verdict") != "pass") continue;
-    if (const json::array& left = run.at("unfinished").as_array(); !left.empty())
+    const json::array& left = run.at("unfinished").as_array();
+    const auto* const clean_up = std::ranges::find_if(
+        left, [](const json::value& one) { return one.at("check") == kNotRetried; });
+    if (clean_up != left.end()) {
+      not_retried.add("", text_at(*clean_up, "text") + " after " + text_at(run, "case") + ".");
+    } else if (!left.empty()) {
       unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");
+    }
     if (run.at("prompt") != "") prompts.add("", "\"" + text_at(run, "prompt") + "\"");
   }
   std::vector<std::string> notes;
+  not_retried.describe(" passed, but one failed request defeated a clean-up", notes);
+  if (!notes.empty()) notes.front().insert(0, "WARNING  ");
   unfinished.describe(" passed, but left work for the operator", notes);
   prompts.describe(" stopped at a prompt that no --answer matches", notes);
   if (result.at("backend") != "virtual" || runs.empty()) return notes;
