@@ -62,7 +62,7 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
 }  // namespace
 
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
-                                      const Arguments& arguments) {
+                                      const Arguments& arguments, bool assumes_memory) {
   Result<std::uint64_t> node_memory = std::uint64_t{0};
   if (arguments.given("--node-memory")) {
     node_memory = whatif::parse_node_memory(arguments.text("--node-memory"));
@@ -73,9 +73,10 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   std::vector<whatif::InputFile> files;
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back({path, beginning_of(path)});
-  whatif::ClusterInput input = whatif::read_cluster_input(
-      files, node_memory.value(),
-      {arguments.flag("--realistic"), arguments.given("--profile"), arguments.given("--witness")});
+  whatif::ClusterInput input =
+      whatif::read_cluster_input(files, node_memory.value(),
+                                 {arguments.flag("--realistic"), arguments.given("--profile"),
+                                  arguments.given("--witness"), assumes_memory});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");
@@ -88,7 +89,8 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   fail_usage(lines + (more == 0 ? "" : "\nAnd " + counted(more, "more problem") + "."), "");
 }
 
-whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments) {
+whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments,
+                                   bool assumes_memory) {
   for (const char* option : {"--nodes", "--sites", "--networks"}) {
     if (!arguments.given(option)) continue;
     fail_usage(std::string(option) + " cannot be combined with --import, because the file sets it.",
@@ -100,7 +102,8 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments)
         "exist.",
         "Use --detach, which returns when the VMs are running.");
   }
-  whatif::ClusterInput input = cluster_in_files(arguments.all("--import"), arguments);
+  whatif::ClusterInput input =
+      cluster_in_files(arguments.all("--import"), arguments, assumes_memory);
   for (const std::string& one : whatif::name_warnings(*input.cluster))
     input.warnings.push_back(one);
   for (const std::string& warning : input.warnings) {

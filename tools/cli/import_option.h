@@ -14,11 +14,12 @@ namespace failsim::cli {
 // Reads the files, of which "-" is standard input, with the option --node-memory. The result has a
 // cluster. Problems end in a Failure that has a line for each of them.
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
-                                      const Arguments& arguments);
+                                      const Arguments& arguments, bool assumes_memory = false);
 
 // Returns the cluster named by --import and prints its warnings. A usage error if other options
-// contradict it.
-whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments);
+// contradict it. With `assumes_memory`, CSV files need not give the sizes of the nodes.
+whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments,
+                                   bool assumes_memory = false);
 
 // Creates the cluster of the file in the background, and returns when everything runs.
 void import_cluster(const Context& context, const whatif::ClusterFile& file, LaunchOptions options,

@@ -140,7 +140,7 @@ std::string imported_text(const Arguments& arguments, const whatif::ClusterFile&
 void read_cluster(Context& context, Arguments arguments, sweep::Options& options) {
   std::optional<whatif::ClusterFile> file;
   if (arguments.given("--import")) {
-    file = file_to_import(context, arguments);
+    file = file_to_import(context, arguments, /*assumes_memory=*/true);
     options.imported = imported_text(arguments, *file);
     if (arguments.flag("--no-realistic"))
       std::erase_if(file->settings, [](const auto& one) { return one.first == "Realistic"; });

@@ -41,6 +41,7 @@ struct InventoryOptions {
       false;  // An inventory that does not tell its release gets the newest profile.
   bool has_profile = false;
   bool has_witness = false;
+  bool assumes_memory = false;  // A node of unknown size gets ample memory, with a warning.
 };
 
 // `node_memory_bytes` is the memory of the nodes for which the files give none, or 0.

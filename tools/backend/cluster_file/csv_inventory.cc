@@ -367,7 +367,13 @@ std::string CsvInventory::to_yaml() {
   }
   const auto lacking = std::ranges::find_if(
       nodes_, [](const Object& node) { return !node.fields.contains("memory"); });
-  if (lacking != nodes_.end() && !has_node_memory_ && problems_.empty()) {
+  const bool lacks_memory = lacking != nodes_.end() && !has_node_memory_;
+  if (lacks_memory && options_.assumes_memory) {
+    for (Object& node : nodes_) node.fields.emplace("memory", "4TiB");
+    warnings_.emplace_back(
+        "A node of unknown size is assumed to have 4 TiB of memory. Add --node-memory, or name the "
+        "CSV file of Get-VMHost, too.");
+  } else if (lacks_memory && problems_.empty()) {
     refuse(lacking->origin,
            "The CSV inventory does not give the memory of " + shortened(lacking->name) + ".",
            "Add an option like --node-memory 512GiB, or name the CSV file of Get-VMHost, too.");
