@@ -73,7 +73,8 @@ class JobConsole : PSHostUserInterface {
     }
 
     hidden [void] Note([Collections.Generic.List[string]] $messages, [string] $text) {
-        if ($this.IsAttached -and $messages.Count -lt 100) { $messages.Add([regex]::Match($text, '\S.{0,500}').Value) }
+        if (-not $this.IsAttached -or $messages.Count -ge 100) { return }
+        $messages.Add([regex]::Match($text, '\S[^\r\n]{0,500}').Value)
     }
 
     [PSHostRawUserInterface] get_RawUI() { return $this.Screen }
