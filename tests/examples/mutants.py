@@ -21,6 +21,8 @@ from typing import Any, Iterator
 FOLDER = Path(__file__).resolve().parent / "maintenance"
 LEAST_MUTANTS = 40
 LEAST_PERCENT_FOUND = 90
+# With a time limit of the user's own, a hang ends the sweep, too.
+UNTIL_FOUND = ("--fail-fast", "--timeout", "3h")
 MARK = re.compile(r"  # (?:check|wait|clean-up): (?P<name>[a-z-]+)(?: `(?P<old>[^`]+)`(?: -> `(?P<new>[^`]+)`)?)?$")
 EMPTY_STATEMENTS = {".ps1": "", ".py": "pass", ".sh": ":"}
 
@@ -43,7 +45,19 @@ PROGRAMS = {
 }
 
 # Each mutant that the sweep does not find needs an explanation here. It still counts as not found.
-SURVIVORS: dict[str, str] = {}
+SURVIVORS: dict[str, str] = {
+    "reboot/ping": "The mutant restarts a node just after another has died. The sweep excuses that until the cluster "
+                   "itself has noticed the death.",
+    "backup/deadline": "No fault keeps a VM from starting for ever, so the endless retry always succeeds.",
+    "backup/old-checkpoints": "The baseline keeps the old checkpoints, too, and that is a valid job.",
+    "evacuate/socket-timeout": "A slow answer arrives in the end. No fault leaves a connection open without one.",
+    "evacuate/migration-deadline": "A stuck migration fails after an hour, and the mutant then gives up safely.",
+    "evacuate/resume": "An error exit excuses a node that is still paused. The sweep lists it as unfinished.",
+    "firmware/quorum": "The wait matters only without quorum, and then the sweep excuses a failed clean-up.",
+    "firmware/partner": "If the partner dies before or during the drain, the check of the drain stops the mutant. "
+                        "No case kills only the partner between the drain and the power cycle.",
+    "firmware/joined": "A node can be resumed while it boots, and the wait for the repair also waits for the node.",
+}
 
 
 class Signal(Enum):
@@ -112,8 +126,13 @@ def sweep(version: Version, *options: str) -> dict[str, Any]:
     return result
 
 
+def warnings_of_runs(result: dict[str, Any]) -> list[str]:
+    return [f"{run['case']}: {left['text']}"
+            for run in result["runs"] for left in run["unfinished"] if left["check"] == "not retried"]
+
+
 def signal_of(result: dict[str, Any]) -> tuple[Signal, str]:
-    """Returns the first signal that the user gets, with its text."""
+    """Returns a signal with its text. Those of the baseline come first, as they do for the user."""
     if result["ended"] == "baseline-failed":
         return Signal.FAILED_BASELINE, result["error"]
     if result["warnings"]:
@@ -123,14 +142,15 @@ def signal_of(result: dict[str, Any]) -> tuple[Signal, str]:
             return Signal.HANG, run["case"]
         if run["verdict"] == "fail":
             return Signal.FINDING, f"{run['case']}: {run['problems'][0]}"
-    return Signal.NONE, ""
+    warnings = warnings_of_runs(result)
+    return (Signal.WARNING, warnings[0]) if warnings else (Signal.NONE, "")
 
 
 def errors_of_original(version: Version) -> list[str]:
     result = sweep(version)
     print(f"{version.name}: {result['passed']} of {len(result['runs'])} runs pass", flush=True)
     errors = [f"{run['case']}: {run['problems']}" for run in result["runs"] if run["verdict"] != "pass"]
-    errors += [warning["text"] for warning in result["warnings"]]
+    errors += [warning["text"] for warning in result["warnings"]] + warnings_of_runs(result)
     if result["ended"] != "complete" or not result["runs"]:
         errors.append(f"The sweep is not complete: {result['error']}")
     return [f"{version.name}: {error}" for error in errors]
@@ -152,7 +172,7 @@ def main(names: list[str]) -> None:
         if version.name.endswith("/original"):
             errors += errors_of_original(version)
             continue
-        signal, text = signal_of(sweep(version, "--fail-fast"))
+        signal, text = signal_of(sweep(version, *UNTIL_FOUND))
         counts[signal] += 1
         print(f"{version.name}: {signal.value}: {text or SURVIVORS.get(version.name, '')}", flush=True)
         if signal is Signal.NONE and version.name not in SURVIVORS:

@@ -3,21 +3,26 @@
 Each program has one bug, which the sweep must find, and a corrected twin, which must pass.
 
   sweeps.py quick NAME...   tries only the case that shows the bug
-  sweeps.py whole NAME...   tries every case, and repeats each command that the summary prints ten times
+  sweeps.py whole NAME...   tries every case and `failsim run`, and repeats each finding ten times
 """
 import json
 import shlex
 import subprocess
 import sys
 
-# name: options, interpreter, file, a case that shows the bug, and the check that fails in it
+PROCESSES = "--import cluster.yaml --for 1s"
+VIRTUAL = "--import cluster.yaml --on virtual"
+
+# name: the words before the file, the file, a case that shows the bug, and the check that fails in it
 PROGRAMS = {
-    "exit-code": ("", "sh", "move.sh", "migrate/web:migration-fails", "owner"),
-    "stale-owner": ("", "sh", "power-cycle.sh", "createCheckpoint/web:source-dies-before", "restarted"),
-    "creates-twice": ("", "/usr/bin/python3", "checkpoint.py", "createCheckpoint/web:answer-lost", "extra checkpoint"),
-    "endless-poll": ("--timeout 10s", "/usr/bin/python3", "migrate.py", "migrate/web:migration-canceled", "timeout"),
-    "no-resume": ("", "pwsh -NoProfile", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "paused"),
-    "next-node": ("--winrm", "ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),
+    "exit-code": (f"{PROCESSES} -- sh", "move.sh", "migrate/web:migration-fails", "owner"),
+    "stale-owner": (f"{VIRTUAL} -- sh", "power-cycle.sh", "createCheckpoint/web:source-dies-before", "restarted"),
+    "creates-twice": (f"{VIRTUAL} -- /usr/bin/python3", "checkpoint.py", "createCheckpoint/web:answer-lost",
+                      "extra checkpoint"),
+    "endless-poll": (f"{VIRTUAL} --timeout 1m -- /usr/bin/python3", "migrate.py", "migrate/web:migration-canceled",
+                     "timeout"),
+    "no-resume": ("--import vms.csv --script", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "overlap"),
+    "next-node": (f"{PROCESSES} --winrm -- ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),
 }
 REPLAYS = 10
 
@@ -35,9 +40,9 @@ def not_passed(runs):
 
 
 def check_program(name, is_whole):
-    options, interpreter, file, case, check = PROGRAMS[name]
+    options, file, case, check = PROGRAMS[name]
     cases = "--jobs 2" if is_whole else f"--only {case}"
-    line = f"failsim fault sweep --import cluster.yaml --for 1s {options} {cases} -- {interpreter} "
+    line = f"failsim fault sweep {cases} {options} "
 
     code, runs = sweep(line + file)
     assert code == 1 and runs[case]["check"] == check, not_passed(runs)
@@ -48,6 +53,8 @@ def check_program(name, is_whole):
     if not is_whole:
         return
 
+    without_faults = subprocess.run(shlex.split(f"failsim run {options} {file}"), capture_output=True, text=True)
+    assert without_faults.returncode == 0, without_faults.stdout + without_faults.stderr
     failures = [run for run in runs.values() if run["verdict"] == "fail"]
     for first in {(run["check"], run["operation"]): run for run in reversed(failures)}.values():
         for _ in range(REPLAYS):

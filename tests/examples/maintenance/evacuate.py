@@ -65,6 +65,9 @@ def evacuate(node: str) -> None:
 
 
 def main(node: str) -> None:
+    # A node cannot answer the request that turns it off.
+    address = send("GET", f"/v1/nodes/{node}")["address"]
+    URLS[:] = [url for url in URLS if f"//{address}:" not in url]
     mode = send("GET", BALANCER)["value"]
     try:
         send("PUT", BALANCER, {"value": 0})

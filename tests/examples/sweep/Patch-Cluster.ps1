@@ -2,6 +2,7 @@
 $ErrorActionPreference = 'Stop'
 Import-Module FailoverClusters
 
+if (Get-ClusterNode | Where-Object State -NE Up) { throw 'A node is not in service.' }
 foreach ($node in 'HV01', 'HV02') {
     try { $null = Suspend-ClusterNode $node -Drain -Wait }
     catch {

@@ -5,4 +5,4 @@ from api import ask
 
 ask("/v1/vms/web/migrate", {"to": "HV02"})
 while ask("/v1/vms/web")["owner_node"] != "HV02":
-    time.sleep(0.1)
+    time.sleep(1)

@@ -4,5 +4,6 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
+    - ansible.builtin.raw: if ((Get-ClusterNode {{ inventory_hostname }}).State -ne 'Up') { exit 1 }
     - ansible.builtin.raw: Suspend-ClusterNode {{ inventory_hostname }} -Drain -Wait
     - ansible.builtin.raw: Resume-ClusterNode {{ inventory_hostname }}

@@ -3,6 +3,7 @@
   serial: 1
   gather_facts: false
   tasks:
+    - ansible.builtin.raw: if ((Get-ClusterNode {{ inventory_hostname }}).State -ne 'Up') { exit 1 }
     - ansible.builtin.raw: Suspend-ClusterNode {{ inventory_hostname }} -Drain -Wait
     - ansible.builtin.raw: Resume-ClusterNode {{ inventory_hostname }}
       failed_when: false  # The last play resumes it anyway.
