@@ -59,7 +59,7 @@ class Recorded {
             {{"is_machine_command", true}, {"node", node}, {"agent", agent}}, [&] {
               sends("getQuorum", "GET", "/v1/quorum", {{"agent", agent}});
               sends("announceShutdown", "POST", "/v1/computers/" + node + "/announce-shutdown",
-                    {{"agent", agent}});
+                    {{"agent", agent}, {"body", R"({"restarts": true})"}});
             });
     });
   }
@@ -138,7 +138,18 @@ TEST(SweepPlan, TreatsARestartAsOneStep) {
   EXPECT_EQ(names_with(":refused", program.cases()), Names{"announceShutdown/A:refused"});
   EXPECT_EQ(names_with(":read-fails", program.cases()), Names());
   EXPECT_EQ(program.run.changes.at(0).origin.cmdlet, "Restart-Computer");
+  EXPECT_EQ(program.run.changes.at(0).title, "restart computer A");
   EXPECT_EQ(program.named("restartNode/A:node-returns-late")[0].usual_wait.count(), 303);
+}
+
+TEST(SweepPlan, RecognizesTheStartOfAVmThroughWmi) {
+  Recorded program;
+  for (const std::string state : {"2", "3"}) {
+    program.sends("vmMethod", "POST", "/v1/wmi/Msvm_ComputerSystem/RequestStateChange",
+                  {{"body", R"({"arguments": {"RequestedState": )" + state + "}}"}});
+  }
+  EXPECT_TRUE(program.run.changes.at(0).words.contains("start"));
+  EXPECT_FALSE(program.run.changes.at(1).words.contains("start"));
 }
 
 TEST(SweepPlan, LeavesOutFaultsThatCannotHit) {

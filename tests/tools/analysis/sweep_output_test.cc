@@ -15,7 +15,7 @@ TEST(SweptOutput, LosesItsTimesButKeepsOtherNumbers) {
         "4 min 21.5 s", "35ms", "1798858800", "9a5bc420-87f6-4830-9efc-ddab7d44b9df"})
     EXPECT_EQ(without_times("at " + time + "."), "at <time>.") << time;
   for (const char* text :
-       {"HV02 has 3 VMs", "KB5034127", "2147483648", "10.0.0.1", "512M", "2/3 up"})
+       {"HV02 has 3 VMs", "KB5034127", "2147483648", "17179869184", "10.0.0.1", "512M", "2/3 up"})
     EXPECT_EQ(without_times(text), text);
 }
 

@@ -72,6 +72,12 @@ bool starts_or_stops_node(const std::vector<std::string>& words) {
          (words[1] == "start" || words[1] == "stop" || words[1] == "kill");
 }
 
+// Msvm_ComputerSystem.RequestStateChange has a number where the HTTP API has a verb.
+bool requests_running_state(const json::object& body) {
+  const std::string state = plain_in(object_in(body, "arguments"), "RequestedState");
+  return state == "2" || state == "32777";
+}
+
 std::string title_of(const node::HttpRoute& route, const std::vector<std::string>& objects,
                      const json::object& body) {
   std::string title;
@@ -80,6 +86,8 @@ std::string title_of(const node::HttpRoute& route, const std::vector<std::string
   };
   if (route.body.starts_with("as ")) add(route.body.substr(3));
   if (route.operation == "vmMethod") add("vm");
+  if (route.operation == "announceShutdown")
+    add(flag_in(body, "restarts") ? "restart computer" : "shut down computer");
   if (title.empty() && route.operation != "runCommand" && !route.path.starts_with("/v1/wmi/"))
     add(route.operation);
   for (const std::string& object : objects) add(object);
@@ -172,6 +180,8 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   for (const std::string& object : objects) request.name += "/" + percent_encoded(object);
   request.title = title_of(*route, objects, body);
   collect_words(body, request.words);
+  if (request.operation == "vmMethod" && requests_running_state(body))
+    request.words.insert("start");
   request.objects = std::move(objects);
   return request;
 }

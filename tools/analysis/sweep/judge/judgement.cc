@@ -185,6 +185,10 @@ Run joined_runs(const Run& first, const Run& second) {
   both.start = first.start;
   both.began_ns = first.began_ns;
   both.faults = first.faults;
+  // The lasting faults were healed before the second run.
+  for (PerformedFault& fault : both.faults) {
+    if (fault.until_ns == 0) fault.until_ns = second.began_ns;
+  }
   for (const auto requests : {&Run::changes, &Run::reads, &Run::power_actions}) {
     both.*requests = first.*requests;
     append_all(both.*requests, second.*requests);

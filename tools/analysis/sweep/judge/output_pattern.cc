@@ -66,6 +66,12 @@ std::size_t time_length(std::string_view text, char previous) {
   if (starts_like(text, kGuid)) return kGuid.size();
   if (!is_digit_at(text, 0)) return 0;
   const bool is_suffix = previous == '-' || previous == '_';
+  // No date has eleven digits, but most sizes between 10 and 100 GB do.
+  constexpr std::size_t kDigitsOfSize = 11;
+  if (!is_suffix && digits_length(text, "") == kDigitsOfSize) {
+    const std::size_t unit = unit_length(text.substr(kDigitsOfSize));
+    return unit == 0 ? 0 : kDigitsOfSize + unit;
+  }
   if ((is_suffix && starts_like(text, "dddddd")) ||
       std::ranges::any_of(kShapes, [text](auto shape) { return starts_like(text, shape); })) {
     const std::size_t end = digits_length(text, "-/._:,T+");

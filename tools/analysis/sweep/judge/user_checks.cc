@@ -54,6 +54,9 @@ bool is_changed_by_fault(const scenario::Operand& operand, const RunHistory& his
     return true;
   if (history.lost_nodes.empty()) return false;
   if (operand.subject == "event" || operand.field == "leader") return true;
+  if (history.has_fault(FaultEffect::kPausesNode) &&
+      operand.field.starts_with(is_of_role ? "owner" : "vms"))
+    return true;
   if (operand.subject == "node")
     return operand.field.starts_with("vms") && !history.struck_roles.empty();
   return is_of_role && std::ranges::any_of(history.struck_roles, [&](const std::string& role) {
