@@ -84,6 +84,14 @@ TEST_F(CommandRun, APromptOfTheBaselineFindsNoInputAndHidesNoFailure) {
       << shown_;
 }
 
+TEST_F(CommandRun, AProgramThatPollsItsInputFindsTheEnd) {
+  for (const std::string method : {"Select", "Poll", "Epoll"}) {
+    const std::string script = "python3 -c 'import selectors; s = selectors." + method +
+                               "Selector(); s.register(0, selectors.EVENT_READ); s.select()'";
+    EXPECT_EQ(run_script(script, "--on virtual --timeout 30s"), "done") << method << shown_;
+  }
+}
+
 TEST_F(CommandRun, AFaultStrikesARequestToTheControlEndpoint) {
   const std::string script = R"(python3 -c '
 import json, os, urllib.request as web

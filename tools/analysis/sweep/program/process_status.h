@@ -19,8 +19,8 @@ struct PipeReader {
 
 // Returns a process that is blocked in reading the pipe with this inode number.
 std::optional<PipeReader> find_pipe_reader(pid_t root, ino_t pipe);
-// ssh polls its input instead of blocking in a read, and the remote command may wait for its end.
-bool is_input_of_ssh(pid_t root, ino_t pipe);
+// Returns true if a process waits for the pipe with poll, select or epoll, as ssh and Node.js do.
+bool is_pipe_polled(pid_t root, ino_t pipe);
 // Returns false if the kernel hides the system calls of this child, and so every reader.
 bool shows_system_calls(pid_t child);
 

@@ -53,8 +53,9 @@ void PromptPipe::serve(pid_t root, ProgramEnd& end, const std::function<void()>&
   if (!shows_system_calls(root)) write_end_ = {};
   if (write_end_.get() < 0) return;
   const std::optional<PipeReader> reader = find_pipe_reader(root, inode_);
-  // Closing the pipe for ssh would take the answers away from later prompts.
-  if (!reader && (has_answers_ || !is_input_of_ssh(root, inode_))) return;
+  // Closing the pipe for a program that only polls it would take the answers away from later
+  // prompts.
+  if (!reader && (has_answers_ || !is_pipe_polled(root, inode_))) return;
   read_output();
   const std::size_t length = std::min(end.output.size() - answered_until_, kLongestPrompt);
   const std::string shown = printable(end.output.substr(end.output.size() - length));
