@@ -105,6 +105,20 @@ TEST_F(SweepChecks, DoNotBlameTheProgramForAConditionThatTheFaultBreaks) {
             "done");
 }
 
+TEST_F(SweepChecks, FindDestructionOnAnErrorPath) {
+  expect_found({{"a VM without its replacement", "1:refused",
+                 "f vm create new [|| true#]; f vm turn-off web; f vm delete web; f vm start new",
+                 "harm missing VM", "gave-up"},
+                {"a node that is fenced", "1:refused",
+                 "f migrate web --to A || { [f node kill A;#] exit 1; }", "harm node", "gave-up"}});
+}
+
+TEST_F(SweepChecks, ShowAFailedCheckThatTheFaultExcuses) {
+  EXPECT_EQ(outcome("start/A:node-dead", "f group create g", {"--expect", "node(A).state == Up"}),
+            "done");
+  EXPECT_EQ(swept().at("unfinished").at(0).at("check"), "expect node(A).state == Up");
+}
+
 TEST_F(SweepChecks, QuoteTheErrorBeforeAFalseSuccess) {
   EXPECT_EQ(outcome("1:refused",
                     "f node drain B || { echo 'The drain failed.'; exit 0; }; f node resume B"),

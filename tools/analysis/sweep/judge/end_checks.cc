@@ -47,11 +47,14 @@ class EndCheck {
     }
     for (const auto& [key, one] : found_) {
       if (is_compared(key, one) && !baseline_.differences.contains(key)) check_unwanted(one);
-      if (one.is_deletion() && one.kind == "checkpoint" && baseline_.differences.contains(key))
-        check_last_checkpoint(one);
+      if (!one.is_deletion() || !baseline_.differences.contains(key)) continue;
+      if (one.kind == "checkpoint") check_last_checkpoint(one);
+      if (one.kind == "VM") check_replaced_vm(one);
     }
     for (const std::string& kind : baseline_.counted_kinds) check_count(kind);
     for (const auto& [key, one] : baseline_.milestones) check_milestone(one);
+    // A node that was never drained says more than the registry key that it lacks.
+    result_.undone.insert(result_.undone.end(), undone_records_.begin(), undone_records_.end());
     return std::move(result_);
   }
 
@@ -62,7 +65,8 @@ class EndCheck {
     const Request* request = sent == nullptr ? nullptr : sent->request;
     if (request == nullptr && !run_.faults.empty())
       request = history_.struck_by(run_.faults.back());
-    result_.undone.push_back(problem_at(request, std::move(check), std::move(text)));
+    (topic.operations == "changeRecords" ? undone_records_ : result_.undone)
+        .push_back(problem_at(request, std::move(check), std::move(text)));
     reported_.emplace(topic.operations, topic.object, topic.detail);
   }
 
@@ -177,6 +181,10 @@ class EndCheck {
     // Healing a fault restarts its node, unless the cluster has quarantined it.
     if (history_.lost_nodes.contains(node) && (wanted == "Down" || state == "Down")) return;
     if (state == "Down" && is_held_down(node) && !waits_for_return(node)) return;
+    const Topic stop{std::string(kNodeStop), node};
+    if (state == "Down" && requests_in_baseline(stop) == 0 &&
+        history_.last_accepted(stop) != nullptr)
+      return harm(stop, "node", node + " is left Down, although the baseline never stops it");
     if (state == "Paused")
       return undone({"pauseNode|resumeNode", node}, "paused", node + " is left paused");
     undone({"", node}, "node", node + " is " + state + " instead of " + wanted);
@@ -348,6 +356,19 @@ class EndCheck {
          "checkpoint " + deleted.name + " was deleted, and no other has replaced it");
   }
 
+  void check_replaced_vm(const Difference& deleted) {
+    const Topic deletion{"deleteVm", deleted.name};
+    const Sent* sent = history_.last_accepted(deletion);
+    if (sent == nullptr) return;
+    for (const auto& [key, wanted] : baseline_.differences) {
+      if (wanted.kind != "VM" || !wanted.is_creation() || found_.contains(key)) continue;
+      if (history_.last_sent(wanted.topic, sent->request->time_ns) == nullptr) continue;
+      return harm(deletion, "missing VM",
+                  "VM " + deleted.name + " was deleted, although the creation of VM " +
+                      wanted.name + " had failed");
+    }
+  }
+
   void check_count(const std::string& kind) {
     const auto count_in = [&kind](const Differences& all) {
       return static_cast<std::size_t>(std::ranges::count_if(all, [&kind](const auto& entry) {
@@ -408,6 +429,7 @@ class EndCheck {
   const Milestones milestones_;
   std::map<std::string, std::ptrdiff_t> balances_;
   std::set<std::tuple<std::string, std::string, std::string>> reported_;
+  std::vector<Problem> undone_records_;
   Shortfall result_;
 };
 

@@ -146,6 +146,11 @@ Judgement conclude(const RunHistory& history, Shortfall found, const std::string
   } else {
     result.unfinished = std::move(found.undone);
   }
+  for (Problem excused : history.run.failed_user_checks) {
+    if (std::ranges::count(failed, excused.check, &Problem::check) != 0) continue;
+    excused.text += ", which the fault may explain";
+    result.unfinished.push_back(std::move(excused));
+  }
   if (result.outcome == Outcome::kHang) {
     Problem& hang = result.problems.emplace_back(
         problem_at(history.last_sent({}), "timeout", "the command " + ending_text(end)));
