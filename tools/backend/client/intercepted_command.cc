@@ -1,11 +1,13 @@
 #include "tools/backend/client/intercepted_command.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <map>
 #include <optional>
 
 #include <boost/json/serialize.hpp>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "node/api/interception.h"
 #include "tools/backend/client/cluster_clock.h"
@@ -54,7 +56,7 @@ void ask_sweep(const ClusterDirectory& directory, const FileDescriptor& sweep, j
   std::string text = json::serialize(message);
   if (::send(sweep.get(), text.data(), text.size(), MSG_NOSIGNAL) < 0) return;  // The run is over.
   text.resize(node::kLongestSweepReply);
-  const ssize_t got = ::recv(sweep.get(), text.data(), text.size(), 0);
+  const ssize_t got = TEMP_FAILURE_RETRY(::recv(sweep.get(), text.data(), text.size(), 0));
   if (got <= 0) return;
   text.resize(static_cast<std::size_t>(got));
   const json::object reply = parse_object(text).value();

@@ -430,9 +430,7 @@ void VirtualBackend::save_snapshot(const std::string& name) {
 MakeBackend virtual_backend_factory(MakeProbe make_probe) {
   const auto kept = std::make_shared<AcrossResets>();
   kept->make_probe = std::move(make_probe);
-  return [kept](BackendHost& host) {
-    return std::make_unique<VirtualBackend>(host, kept);
-  };
+  return [kept](BackendHost& host) { return std::make_unique<VirtualBackend>(host, kept); };
 }
 
 }  // namespace failsim::cli

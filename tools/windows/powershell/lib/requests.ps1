@@ -117,7 +117,7 @@ function Invoke-Task([hashtable] $Connection, [string] $Method, [string[]] $Path
 # For what follows an order and has no task.
 function Wait-Outcome([string] $Lack, [scriptblock] $IsReached, [Nullable[timespan]] $Timeout) {
     $deadline = [Environment]::TickCount64 + (${Timeout}?.TotalMilliseconds ?? $PatienceMs)
-    for ($pause = 100; -not (& $IsReached); $pause = [math]::Min($pause + 50, 2000)) {
+    for ($pause = 100; -not (& $IsReached); $pause = [math]::Min($pause + 50, $IsSwept ? 2000 : 100)) {
         if ([Environment]::TickCount64 -gt $deadline) {
             throw (New-Refusal ERROR_TIMEOUT OperationTimeout "The request was accepted, but $Lack yet.")
         }
