@@ -48,7 +48,6 @@ struct Options {
   std::vector<std::string> expect;  // conditions
   std::vector<std::string> always;
   std::vector<std::string> checks;  // shell commands
-  bool reruns = false;
 
   std::optional<Milliseconds> timeout;  // The program has to end within this time.
   Milliseconds fault_duration{0};
@@ -56,9 +55,10 @@ struct Options {
   Milliseconds time_limit{0};            // This limits requests and the wait for a stable cluster.
 
   std::vector<std::string> kinds;  // It is empty for the default kinds.
+  std::vector<std::string> only;   // names of cases
   bool interrupts = false;
   bool runs_twice = false;
-  std::vector<std::string> only;  // names of cases
+  bool reruns = false;
   bool has_pairs = false;
   bool fails_fast = false;
   std::optional<Milliseconds> budget;

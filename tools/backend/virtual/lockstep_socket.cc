@@ -38,6 +38,8 @@ class ClockClient : public std::enable_shared_from_this<ClockClient> {
     const std::shared_ptr<Lockstep> clock = lockstep_.lock();
     if (clock == nullptr) return;
     lockstep::Message message;
+    // The analyzer takes std::weak_ptr::lock() for the lock of a mutex.
+    // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection)
     const ssize_t got = ::recv(socket_.native_handle(), &message, sizeof message, MSG_TRUNC);
     if (got >= 0 || errno != EAGAIN) {
       release(*clock);

@@ -30,8 +30,10 @@ __attribute__((constructor)) void read_variables() {
   if (const char* inode = std::getenv(kPromptPipeVariable))
     prompt_pipe = std::strtoull(inode, nullptr, 10);
   const char* const gateway = std::getenv("FAILSIM_WINRM_URL");
-  if (const char* colon = gateway == nullptr ? nullptr : std::strrchr(gateway, ':'))
-    is_own_port[static_cast<std::uint16_t>(std::strtoul(colon + 1, nullptr, 10))] = true;
+  if (const char* colon = gateway == nullptr ? nullptr : std::strrchr(gateway, ':')) {
+    const unsigned long port = std::strtoul(colon + 1, nullptr, 10);
+    if (port <= UINT16_MAX) is_own_port[port] = true;
+  }
 }
 
 bool is_internet(const sockaddr* address) {

@@ -13,8 +13,8 @@ namespace {
 
 struct Timer {
   bool is_created = false;
-  timer_t id = {};
   int signal = SIGALRM;
+  timer_t id = {};
   sigval value = {};
   Nanoseconds deadline = 0;  // It is 0 unless the timer is armed.
   Nanoseconds interval = 0;
@@ -135,8 +135,8 @@ FAILSIM_REPLACEMENT int timer_create(clockid_t clock, sigevent* event, timer_t* 
   Timer* const unused = std::find_if(timers + 1, std::end(timers),
                                      [](const Timer& timer) { return !timer.is_created; });
   if (unused == std::end(timers)) return 0;
-  *unused = event == nullptr ? Timer{true, *id}
-                             : Timer{true, *id, event->sigev_signo, event->sigev_value};
+  *unused = event == nullptr ? Timer{true, SIGALRM, *id}
+                             : Timer{true, event->sigev_signo, *id, event->sigev_value};
   return 0;
 }
 
