@@ -113,6 +113,11 @@ TEST_F(SweepChecks, FindDestructionOnAnErrorPath) {
                  "f migrate web --to A || { [f node kill A;#] exit 1; }", "harm node", "gave-up"}});
 }
 
+TEST_F(SweepChecks, FindThatTheClusterWasStoppedOnAnErrorPath) {
+  const std::string script = "f node pause A || { f cluster stop; f cluster start; exit 1; }";
+  EXPECT_TRUE(outcome("1:refused", script).starts_with("harm ")) << result_;
+}
+
 TEST_F(SweepChecks, ShowAFailedCheckThatTheFaultExcuses) {
   EXPECT_EQ(outcome("start/A:node-dead", "f group create g", {"--expect", "node(A).state == Up"}),
             "done");

@@ -13,9 +13,15 @@ int report_power(Context& context, const std::string& outcome, const json::array
   return 0;
 }
 
+request::Typed cluster_power_command(const std::string& verb, const Arguments& arguments) {
+  request::Typed command{verb, {}, {}};
+  if (arguments.flag("--service")) command.options["--service"] = "true";
+  return command;
+}
+
 int stop_cluster(Context& context, const Arguments& arguments) {
   json::array nodes;
-  perform_intercepted(context.directory(), command_typed("cluster stop", arguments), [&] {
+  perform_intercepted(context.directory(), cluster_power_command("cluster stop", arguments), [&] {
     nodes = stop_all_nodes(context.client(), arguments.flag("--service"));
   });
   return report_power(context, " has stopped.", nodes);
@@ -23,7 +29,7 @@ int stop_cluster(Context& context, const Arguments& arguments) {
 
 int start_cluster(Context& context, const Arguments& arguments) {
   json::array nodes;
-  perform_intercepted(context.directory(), command_typed("cluster start", arguments), [&] {
+  perform_intercepted(context.directory(), cluster_power_command("cluster start", arguments), [&] {
     nodes = start_all_nodes(context.client(), arguments.flag("--service"));
   });
   return report_power(context, " runs.", nodes);
