@@ -147,10 +147,11 @@ TEST_F(FaultSweep, AppliesTheUsersChecks) {
                      kPauseAndResume, 1),
             Verdicts{"resumeNode/node-2:refused fail expect not " + paused});
   const std::string check = "test $FAILSIM_SWEEP_EXIT = 0";
+  // Real processes are sampled, so the violation has to last.
   const std::string always = "node(node-3).state != Paused";
   EXPECT_EQ(verdicts({"--kinds", "refused", "--always", always, "--check", check},
                      "if failsim node pause node-2; then failsim node resume node-2; "
-                     "else failsim node pause node-3; failsim node resume node-3; fi",
+                     "else failsim node pause node-3; fi",
                      1),
             (Verdicts{"resumeNode/node-2:refused fail check " + check,
                       "pauseNode/node-2:refused fail always " + always}));

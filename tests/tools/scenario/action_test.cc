@@ -19,7 +19,7 @@ namespace {
 bool leaves_cluster_alone(const std::string& path) {
   static const std::set<std::string> kFirstWords = {
       "check",    "complete",    "coverage", "demo",   "events", "explain", "explore",
-      "export",   "inventory",   "logs",     "matrix", "ps",     "replay",  "scenario",
+      "export",   "inventory",   "logs",     "matrix", "ps",     "replay", "run", "scenario",
       "simulate", "ssh-command", "status",   "top",    "ui",     "version", "whatif"};
   static const std::set<std::string> kLastWords = {"classes", "get",    "get-error", "kinds",
                                                    "list",    "points", "query",     "show",
