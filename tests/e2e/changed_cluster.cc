@@ -159,6 +159,10 @@ void ChangedCluster::SetUp() {
       "--set SameSubnetThreshold=40");
   object("quorum set --witness share");
   ASSERT_EQ(cli::wait_for_rest(client()), "");
+  // A node reports a new witness as unreachable until its first heartbeat has arrived.
+  ASSERT_TRUE(poll_until_true([this] {
+    return json::serialize(client().get("/v1/problems")).find("witness-lost") == std::string::npos;
+  }));
   new_cluster_ = read_model();
   new_export_ = run_text("export").out;
   for (const char* command : kFirstChanges) perform(command);
