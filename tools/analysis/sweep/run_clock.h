@@ -40,7 +40,7 @@ class RunClock {
   Nanoseconds started_at() const { return started_at_; }
   // Returns false with real processes, and once virtual time has had to follow real time.
   bool is_exact() const;
-  // Counts the program's requests and sleeps in virtual time. It stands still while it spins.
+  // Counts the program's requests and sleeps in virtual time. A spinning program adds none.
   std::int64_t waits() const;
 
   // Until the result is destroyed, time skips only while the program, its descendants and the

@@ -30,7 +30,7 @@ struct Page {
   std::atomic<std::int64_t> unix_ns;
   // This part of `steady_ns` has passed by following real time, which makes a run inexact.
   std::atomic<std::int64_t> followed_ns;
-  // This counts the requests and sleeps of programs, so it stands still while a program spins.
+  // This counts the requests and sleeps of programs, so it is constant while a program spins.
   std::atomic<std::int64_t> waits;
 };
 

@@ -77,7 +77,7 @@ SimulatedNode::~SimulatedNode() {
 
 node::ControlConfig SimulatedNode::control_config() {
   const SupervisorOptions& options = host_.options();
-  // In lockstep, time stands still until the end of a command is noticed, even by a frozen node.
+  // In lockstep, time is paused until the end of a command is noticed, even by a frozen node.
   const auto poll_later = [this](Duration delay, const std::function<void()>& call) {
     if (!lockstep_) return call_after_real_time(delay, call);
     node::call_after(host_.io(), delay, [alive = std::weak_ptr(alive_), call] {
