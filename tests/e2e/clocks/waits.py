@@ -1,7 +1,9 @@
 """Each wait must take exactly its virtual time. program_time_test.cc runs this."""
 import asyncio
 import contextlib
+import ctypes
 import datetime
+import errno
 import queue
 import select
 import signal
@@ -25,6 +27,10 @@ def takes(seconds, delta=0.00001):
 
 async def sleep_in_parallel():
     await asyncio.gather(asyncio.sleep(20), asyncio.sleep(30))
+
+
+def deadline(clock, seconds):
+    return (ctypes.c_long * 2)(*divmod(time.clock_gettime_ns(clock) + seconds * 10**9, 10**9))
 
 
 def interrupt(*_):
@@ -68,4 +74,19 @@ with takes(30, delta=1):
     end = time.monotonic() + 30
     while time.monotonic() < end:
         pass
+
+libc = ctypes.CDLL(None)
+mutex, condition, attributes, rwlock = ((ctypes.c_long * 16)() for _ in range(4))
+libc.pthread_condattr_setclock(attributes, time.CLOCK_MONOTONIC)
+libc.pthread_cond_init(condition, attributes)
+libc.pthread_mutex_lock(mutex)
+libc.pthread_rwlock_rdlock(rwlock)
+for function, arguments, clock_id in [
+    (libc.pthread_mutex_timedlock, [mutex], time.CLOCK_REALTIME),
+    (libc.pthread_rwlock_clockwrlock, [rwlock, time.CLOCK_MONOTONIC], time.CLOCK_MONOTONIC),
+    (libc.pthread_cond_timedwait, [condition, mutex], time.CLOCK_MONOTONIC),
+    (libc.pthread_cond_clockwait, [condition, mutex, time.CLOCK_MONOTONIC], time.CLOCK_MONOTONIC),
+]:
+    with takes(11):
+        check.assertEqual(function(*arguments, deadline(clock_id, 11)), errno.ETIMEDOUT)
 print("All waits are right.")

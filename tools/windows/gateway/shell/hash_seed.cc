@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
+#include <initializer_list>
 
 #include <dlfcn.h>
 
@@ -29,9 +30,12 @@ void fill_with_fixed_seed(unsigned char* bytes, std::int32_t count) {
 void* replace_dlsym(void* library, const char* name) __asm__("dlsym");
 
 void* replace_dlsym(void* library, const char* name) {
-  const auto original =
-      reinterpret_cast<decltype(&replace_dlsym)>(::dlvsym(RTLD_NEXT, "dlsym", "GLIBC_2.34"));
-  void* const found = original(library, name);
+  void* original = nullptr;
+  // Before glibc 2.34, the function has the first version of its architecture: x86-64 or Arm.
+  for (const char* version : {"GLIBC_2.34", "GLIBC_2.2.5", "GLIBC_2.17"}) {
+    if (original == nullptr) original = ::dlvsym(RTLD_NEXT, "dlsym", version);
+  }
+  void* const found = reinterpret_cast<decltype(&replace_dlsym)>(original)(library, name);
   if (found == nullptr ||
       std::strcmp(name, "SystemNative_GetNonCryptographicallySecureRandomBytes") != 0 ||
       std::getenv("FAILSIM_SWEEP") == nullptr) {

@@ -1,6 +1,8 @@
 # This library is preloaded into the user's programs, so it needs only the C library and is never sanitized.
-add_library(failsim-clock MODULE clocks.cc dotnet.cc locks.cc outside.cc shared_clock.cc sleeps.cc timeout.cc timers.cc)
-target_link_libraries(failsim-clock PRIVATE project_options)
+add_library(failsim-clock MODULE
+  clocks.cc dotnet.cc locks.cc mutexes.cc outside.cc shared_clock.cc sleeps.cc timeout.cc timers.cc)
+# Before glibc 2.34, some of the replaced functions are in these libraries, which must be loaded to be searched.
+target_link_libraries(failsim-clock PRIVATE project_options -Wl,--push-state,--no-as-needed,-ldl,-lpthread,-lrt,--pop-state)
 target_compile_options(failsim-clock PRIVATE
   -O2 -fno-sanitize=all -fno-exceptions -ftls-model=initial-exec -U_FORTIFY_SOURCE)
 target_link_options(failsim-clock PRIVATE -fno-sanitize=all LINKER:--as-needed LINKER:-Bsymbolic-functions)

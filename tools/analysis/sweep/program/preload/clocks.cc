@@ -76,7 +76,13 @@ FAILSIM_REPLACEMENT int clock_gettime(clockid_t clock, timespec* time) noexcept 
   return 0;
 }
 
-FAILSIM_REPLACEMENT int gettimeofday(timeval* time, void* zone) noexcept {
+#if __GLIBC_PREREQ(2, 31)
+using TimeZone = void;
+#else
+using TimeZone = struct timezone;
+#endif
+
+FAILSIM_REPLACEMENT int gettimeofday(timeval* time, TimeZone* zone) noexcept {
   const int result = FAILSIM_ORIGINAL(gettimeofday)(time, zone);
   if (is_attached()) *time = as_timeval(read_clock(CLOCK_REALTIME));
   return result;

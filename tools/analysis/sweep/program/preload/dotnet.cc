@@ -10,23 +10,34 @@
 namespace failsim::preload {
 namespace {
 
-std::atomic<const link_map*> runtime_library;
+// These addresses enclose the code of the runtime. The end is 0 in other programs.
+std::atomic<std::uintptr_t> runtime_begin;
+std::atomic<std::uintptr_t> runtime_end;
 thread_local Nanoseconds ahead_of_real_time;
 
 }  // namespace
 
+void find_runtime() {
+  const auto look_at = [](dl_phdr_info* library, std::size_t, void*) {
+    if (std::strstr(library->dlpi_name, "/libcoreclr.so") == nullptr) return 0;
+    runtime_begin = library->dlpi_addr;
+    for (int i = 0; i < library->dlpi_phnum; ++i) {
+      const auto& segment = library->dlpi_phdr[i];
+      if (segment.p_type == PT_LOAD)
+        runtime_end = runtime_begin + segment.p_vaddr + segment.p_memsz;
+    }
+    return 1;
+  };
+  if (runtime_end == 0) ::dl_iterate_phdr(look_at, nullptr);
+}
+
 bool is_in_runtime(void* address) {
-  dl_find_object found;
-  if (::_dl_find_object(address, &found) != 0) return false;
-  if (runtime_library == nullptr &&
-      std::strstr(found.dlfo_link_map->l_name, "/libcoreclr.so") != nullptr) {
-    runtime_library = found.dlfo_link_map;
-  }
-  return found.dlfo_link_map == runtime_library;
+  const auto number = reinterpret_cast<std::uintptr_t>(address);
+  return number < runtime_end && number >= runtime_begin;
 }
 
 ThreadRole role_of_this_thread() {
-  if (runtime_library == nullptr) return ThreadRole::kNotDotnet;
+  if (runtime_end == 0) return ThreadRole::kNotDotnet;
   char name[16] = {};
   ::prctl(PR_GET_NAME, name);
   const auto begins_with = [&](const char* text) { return std::strstr(name, text) == name; };
@@ -52,7 +63,7 @@ Nanoseconds runtime_deadline_at(const timespec& time) {
 // .NET measures the speed of this function in a loop that ends only when the clock moves. If the
 // function fails, it uses the IDs of threads instead.
 FAILSIM_REPLACEMENT int sched_getcpu() noexcept {
-  if (runtime_library == nullptr || is_in_runtime(__builtin_return_address(0)))
+  if (runtime_end == 0 || is_in_runtime(__builtin_return_address(0)))
     return FAILSIM_ORIGINAL(sched_getcpu)();
   errno = ENOSYS;
   return -1;

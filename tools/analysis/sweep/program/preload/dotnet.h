@@ -10,6 +10,9 @@ namespace failsim::preload {
 
 enum class ThreadRole : std::uint8_t { kNotDotnet, kProgram, kTimers, kPoolWorker, kHousekeeping };
 
+// Looks for the runtime's native library. It takes the loader's lock, so it must not run in a
+// signal handler.
+void find_runtime();
 // Returns true if this code address is in the runtime's native library.
 bool is_in_runtime(void* address);
 ThreadRole role_of_this_thread();

@@ -11,6 +11,12 @@
 #include "tools/analysis/sweep/program/preload/timeout.h"
 
 namespace failsim::preload {
+
+#if !__GLIBC_PREREQ(2, 30)
+FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
+                                               clockid_t clock, const timespec* time);
+#endif
+
 namespace {
 
 // After this wait, a thread of Python takes the interpreter's lock from one that is computing.
@@ -23,8 +29,7 @@ int wait_for_semaphore(sem_t* semaphore, Nanoseconds deadline) {
       return -1;
     }
     Timeout timeout(deadline);
-    const int result =
-        FAILSIM_ORIGINAL(sem_clockwait)(semaphore, CLOCK_MONOTONIC, timeout.real_deadline());
+    const int result = FAILSIM_ORIGINAL(sem_timedwait)(semaphore, timeout.real_deadline());
     if (result == 0 || (errno != ETIMEDOUT && !timeout.has_interrupted())) return result;
   }
   return 0;
@@ -64,7 +69,9 @@ thread_local Backoff backoff;
 int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const timespec& time,
                        void* caller) {
   const auto wait = [&](const timespec* real) {
-    return FAILSIM_ORIGINAL(pthread_cond_clockwait)(condition, mutex, CLOCK_MONOTONIC, real);
+    if (const auto original = FAILSIM_ORIGINAL(pthread_cond_clockwait))
+      return original(condition, mutex, CLOCK_REALTIME, real);
+    return FAILSIM_ORIGINAL(pthread_cond_timedwait, kConditionVersion)(condition, mutex, real);
   };
   const Nanoseconds deadline =
       is_in_runtime(caller) ? runtime_deadline_at(time) : deadline_at(time);
@@ -79,7 +86,7 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const 
   const bool is_switch = role == ThreadRole::kNotDotnet && left <= kPythonSwitchInterval &&
                          left > kPythonSwitchInterval - kMicrosecond;
   if (left <= 0 || is_switch || role == ThreadRole::kHousekeeping) {
-    const timespec real = as_timespec(real_now() + left);
+    const timespec real = as_timespec(real_now(CLOCK_REALTIME) + left);
     return wait(&real);
   }
   // An idle worker of the thread pool ends after a timeout, for which nobody waits.
@@ -93,9 +100,9 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const 
 long wait_for_futex(long word, long flags, long value, long bits, Nanoseconds deadline) {
   while (now() < deadline) {
     Timeout timeout(deadline);
-    const long result =
-        FAILSIM_ORIGINAL(syscall)(SYS_futex, word, FUTEX_WAIT_BITSET | (flags & FUTEX_PRIVATE_FLAG),
-                                  value, timeout.real_deadline(), nullptr, bits);
+    const long result = FAILSIM_ORIGINAL(syscall)(
+        SYS_futex, word, FUTEX_WAIT_BITSET | FUTEX_CLOCK_REALTIME | (flags & FUTEX_PRIVATE_FLAG),
+        value, timeout.real_deadline(), nullptr, bits);
     if (result == 0 || (errno != ETIMEDOUT && !timeout.has_interrupted())) return result;
   }
   errno = ETIMEDOUT;
@@ -110,22 +117,35 @@ FAILSIM_REPLACEMENT int sem_timedwait(sem_t* semaphore, const timespec* time) {
 }
 
 FAILSIM_REPLACEMENT int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* time) {
-  if (!is_attached() || !is_valid(time))
-    return FAILSIM_ORIGINAL(sem_clockwait)(semaphore, clock, time);
-  return wait_for_semaphore(semaphore, deadline_at(*time));
+  if (is_attached() || !is_valid(time)) return sem_timedwait(semaphore, time);
+  const timespec real = on_real_wall_clock(clock, *time);
+  return sem_timedwait(semaphore, &real);
+}
+
+// The .NET runtime calls this as it starts, before any timed wait.
+FAILSIM_REPLACEMENT int pthread_condattr_setclock(pthread_condattr_t* attributes,
+                                                  clockid_t clock) noexcept {
+  attach();
+  if (is_attached()) find_runtime();
+  // Before glibc 2.30, a wait cannot choose its clock, so every condition gets that of a Timeout.
+  if (is_attached() && clock == CLOCK_MONOTONIC &&
+      FAILSIM_ORIGINAL(pthread_cond_clockwait) == nullptr)
+    clock = CLOCK_REALTIME;
+  return FAILSIM_ORIGINAL(pthread_condattr_setclock)(attributes, clock);
 }
 
 FAILSIM_REPLACEMENT int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                                                const timespec* time) {
   if (!is_attached() || !is_valid(time))
-    return FAILSIM_ORIGINAL(pthread_cond_timedwait)(condition, mutex, time);
+    return FAILSIM_ORIGINAL(pthread_cond_timedwait, kConditionVersion)(condition, mutex, time);
   return wait_for_condition(condition, mutex, *time, __builtin_return_address(0));
 }
 
 FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                                                clockid_t clock, const timespec* time) {
+  const auto original = FAILSIM_ORIGINAL(pthread_cond_clockwait);
   if (!is_attached() || !is_valid(time))
-    return FAILSIM_ORIGINAL(pthread_cond_clockwait)(condition, mutex, clock, time);
+    return original == nullptr ? ENOSYS : original(condition, mutex, clock, time);
   return wait_for_condition(condition, mutex, *time, __builtin_return_address(0));
 }
 

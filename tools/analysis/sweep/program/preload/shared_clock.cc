@@ -53,21 +53,6 @@ bool connect_to_backend(int connection) {
   return result == 0;
 }
 
-// If this fails, the process keeps real time, and the backend marks the run as not exact.
-__attribute__((constructor)) void attach() {
-  const char* const path = std::getenv(kClockVariable);
-  if (path == nullptr || is_go_program()) return;
-  std::snprintf(clock_folder, sizeof clock_folder, "%s", path);
-  const int folder = ::open(clock_folder, O_PATH | O_CLOEXEC);
-  if (folder < 0) return;
-  const int file = ::openat(folder, lockstep::kPageFile, O_RDONLY | O_CLOEXEC);
-  ::close(folder);
-  if (file < 0) return;
-  void* const memory = ::mmap(nullptr, sizeof *page, PROT_READ, MAP_SHARED, file, 0);
-  ::close(file);
-  if (memory != MAP_FAILED) page = static_cast<const lockstep::Page*>(memory);
-}
-
 bool is_wall_clock(clockid_t clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
 }
@@ -95,6 +80,21 @@ bool is_valid(const timespec* time) {
   return time != nullptr && time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < kSecond;
 }
 
+// If this fails, the process keeps real time, and the backend marks the run as not exact.
+__attribute__((constructor)) void attach() {
+  const char* const path = std::getenv(kClockVariable);
+  if (is_attached() || path == nullptr || is_go_program()) return;
+  std::snprintf(clock_folder, sizeof clock_folder, "%s", path);
+  const int folder = ::open(clock_folder, O_PATH | O_CLOEXEC);
+  if (folder < 0) return;
+  const int file = ::openat(folder, lockstep::kPageFile, O_RDONLY | O_CLOEXEC);
+  ::close(folder);
+  if (file < 0) return;
+  void* const memory = ::mmap(nullptr, sizeof *page, PROT_READ, MAP_SHARED, file, 0);
+  ::close(file);
+  if (memory != MAP_FAILED) page = static_cast<const lockstep::Page*>(memory);
+}
+
 bool is_attached() {
   return page != nullptr;
 }
@@ -119,10 +119,15 @@ Nanoseconds deadline_at(const timespec& time) {
   return value < (wall + now()) / 2 ? value : value - wall + now();
 }
 
-Nanoseconds real_now() {
+Nanoseconds real_now(clockid_t clock) {
   timespec time = {};
-  FAILSIM_ORIGINAL(clock_gettime)(CLOCK_MONOTONIC, &time);
+  FAILSIM_ORIGINAL(clock_gettime)(clock, &time);
   return nanoseconds_in(time);
+}
+
+timespec on_real_wall_clock(clockid_t clock, const timespec& time) {
+  if (clock == CLOCK_REALTIME) return time;
+  return as_timespec(nanoseconds_in(time) - real_now(clock) + real_now(CLOCK_REALTIME));
 }
 
 int begin_wait(lockstep::Verb verb, Nanoseconds deadline, int signal, f_owner_ex owner) {

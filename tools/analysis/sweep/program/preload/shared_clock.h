@@ -2,7 +2,7 @@
 //
 // The library replaces the clocks, timed waits and timers of the C library in the user's program.
 // Its code may run in signal handlers and in allocators, so it never allocates memory. Without the
-// variable kClockVariable, every function only calls the one that it replaces.
+// variable kClockVariable, every function behaves like the one that it replaces.
 #pragma once
 
 #include <atomic>
@@ -10,21 +10,11 @@
 #include <cstdint>
 #include <ctime>
 
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/time.h>
 
+#include "tools/analysis/sweep/program/preload/original.h"
 #include "tools/backend/client/lockstep_protocol.h"
-
-#define FAILSIM_REPLACEMENT extern "C" __attribute__((visibility("default")))
-
-// This is the C library's own function of that name.
-#define FAILSIM_ORIGINAL(name)                                     \
-  ([] {                                                            \
-    static std::atomic<void*> resolved;                            \
-    if (resolved == nullptr) resolved = ::dlsym(RTLD_NEXT, #name); \
-    return reinterpret_cast<decltype(&::name)>(resolved.load());   \
-  }())
 
 namespace failsim::preload {
 
@@ -42,6 +32,8 @@ timespec as_timespec(Nanoseconds time);
 timeval as_timeval(Nanoseconds time);
 bool is_valid(const timespec* time);
 
+// It runs when the library is loaded. The constructor of another library may need it earlier.
+void attach();
 bool is_attached();
 // Returns false for the clocks that count processor time.
 bool is_virtual(clockid_t clock);
@@ -50,7 +42,9 @@ Nanoseconds now();
 Nanoseconds time_on(clockid_t clock);
 // Converts a time of any virtual clock. Its size shows which clock that is.
 Nanoseconds deadline_at(const timespec& time);
-Nanoseconds real_now();
+Nanoseconds real_now(clockid_t clock = CLOCK_MONOTONIC);
+// Converts a time of a real clock to the real CLOCK_REALTIME.
+timespec on_real_wall_clock(clockid_t clock, const timespec& time);
 
 // Opens a connection to the backend and sends the message. If `signal` is not 0, the kernel sends
 // it to `owner` when the reply comes or the cluster is reset. Returns -1 if that fails.

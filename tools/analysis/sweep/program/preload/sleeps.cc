@@ -109,6 +109,13 @@ FAILSIM_REPLACEMENT int __poll_chk(pollfd* files, nfds_t count, int milliseconds
   return poll(files, count, milliseconds);
 }
 
+// NOLINTNEXTLINE(bugprone-reserved-identifier): _FORTIFY_SOURCE gives ppoll() this name.
+FAILSIM_REPLACEMENT int __ppoll_chk(pollfd* files, nfds_t count, const timespec* duration,
+                                    const sigset_t* mask, std::size_t bytes) {
+  if (bytes / sizeof *files < count) __builtin_trap();
+  return ppoll(files, count, duration, mask);
+}
+
 FAILSIM_REPLACEMENT int pselect(int count, fd_set* reads, fd_set* writes, fd_set* errors,
                                 const timespec* duration, const sigset_t* mask) {
   const auto original = FAILSIM_ORIGINAL(pselect);
@@ -142,6 +149,20 @@ FAILSIM_REPLACEMENT int epoll_pwait(int set, epoll_event* events, int most, int 
     return original(set, events, most, static_cast<int>(limit), during);
   };
   return poll_until(now() + milliseconds * kMillisecond, mask, call);
+}
+
+FAILSIM_REPLACEMENT int epoll_pwait2(int set, epoll_event* events, int most,
+                                     const timespec* duration, const sigset_t* mask) {
+  const auto original = FAILSIM_ORIGINAL(epoll_pwait2);
+  if (original == nullptr) {
+    errno = ENOSYS;
+    return -1;
+  }
+  const auto call = [&](const timespec* real, const sigset_t* during) {
+    return original(set, events, most, real, during);
+  };
+  return is_timed(duration) ? poll_until(deadline_after(*duration), mask, call)
+                            : call(duration, mask);
 }
 
 FAILSIM_REPLACEMENT int epoll_wait(int set, epoll_event* events, int most, int milliseconds) {

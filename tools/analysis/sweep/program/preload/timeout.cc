@@ -2,6 +2,7 @@
 
 #include <poll.h>
 #include <sched.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 namespace failsim::preload {
@@ -33,7 +34,8 @@ Timeout::Timeout(Nanoseconds deadline, lockstep::Verb verb) {
   sigfillset(&mask_during_);
   ::pthread_sigmask(SIG_BLOCK, &mask_during_, &mask_before_);
   is_woken = 0;
-  connection_ = begin_wait(verb, deadline, wake_signal(), {F_OWNER_TID, ::gettid()});
+  const auto thread = static_cast<pid_t>(FAILSIM_ORIGINAL(syscall)(SYS_gettid));
+  connection_ = begin_wait(verb, deadline, wake_signal(), {F_OWNER_TID, thread});
 }
 
 Timeout::~Timeout() {
@@ -52,8 +54,8 @@ const timespec* Timeout::real_duration() const {
 }
 
 const timespec* Timeout::real_deadline() {
-  futex_deadline =
-      as_timespec(connection_ < 0 ? real_now() + nanoseconds_in(kReconnectAfter) : kLongest);
+  futex_deadline = as_timespec(
+      connection_ < 0 ? real_now(CLOCK_REALTIME) + nanoseconds_in(kReconnectAfter) : kLongest);
   ::pthread_sigmask(SIG_SETMASK, mask(nullptr), nullptr);
   return &futex_deadline;
 }

@@ -20,7 +20,7 @@ class Timeout {
   const sigset_t* mask(const sigset_t* wanted);
   const timespec* real_duration() const;
 
-  // A call that waits on a futex takes this time of CLOCK_MONOTONIC. The signal's handler moves it
+  // A call that waits on a futex takes this time of CLOCK_REALTIME. The signal's handler moves it
   // into the past, which also ends a call that has not begun yet, or that restarts after a signal.
   const timespec* real_deadline();
 

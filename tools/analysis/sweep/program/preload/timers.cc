@@ -1,6 +1,7 @@
 // Replaces the timers that send a signal, such as that of the command `timeout`.
 #include <algorithm>
 #include <csignal>
+#include <iterator>
 
 #include <pthread.h>
 #include <sched.h>
@@ -127,7 +128,7 @@ FAILSIM_REPLACEMENT unsigned alarm(unsigned seconds) noexcept {
 }
 
 FAILSIM_REPLACEMENT int timer_create(clockid_t clock, sigevent* event, timer_t* id) noexcept {
-  const int result = FAILSIM_ORIGINAL(timer_create)(clock, event, id);
+  const int result = FAILSIM_ORIGINAL(timer_create, kTimerVersion)(clock, event, id);
   if (result != 0 || !is_virtual(clock) ||
       (event != nullptr && event->sigev_notify != SIGEV_SIGNAL))
     return result;
@@ -143,7 +144,7 @@ FAILSIM_REPLACEMENT int timer_create(clockid_t clock, sigevent* event, timer_t* 
 FAILSIM_REPLACEMENT int timer_gettime(timer_t id, itimerspec* setting) noexcept {
   const TimersLock lock;
   const Timer* const timer = find_timer(id);
-  if (timer == nullptr) return FAILSIM_ORIGINAL(timer_gettime)(id, setting);
+  if (timer == nullptr) return FAILSIM_ORIGINAL(timer_gettime, kTimerVersion)(id, setting);
   *setting = {as_timespec(timer->interval), as_timespec(time_left(*timer))};
   return 0;
 }
@@ -154,7 +155,7 @@ FAILSIM_REPLACEMENT int timer_settime(timer_t id, int flags, const itimerspec* s
   const TimersLock lock;
   Timer* const timer = find_timer(id);
   if (timer == nullptr || !is_valid(&setting->it_value) || !is_valid(&setting->it_interval))
-    return FAILSIM_ORIGINAL(timer_settime)(id, flags, setting, before);
+    return FAILSIM_ORIGINAL(timer_settime, kTimerVersion)(id, flags, setting, before);
   const Nanoseconds value = nanoseconds_in(setting->it_value);
   const Nanoseconds deadline =
       (flags & TIMER_ABSTIME) != 0 ? deadline_at(setting->it_value) : now() + value;
@@ -169,7 +170,7 @@ FAILSIM_REPLACEMENT int timer_delete(timer_t id) noexcept {
     arm(*timer, 0);
     *timer = {};
   }
-  return FAILSIM_ORIGINAL(timer_delete)(id);
+  return FAILSIM_ORIGINAL(timer_delete, kTimerVersion)(id);
 }
 
 }  // namespace failsim::preload
