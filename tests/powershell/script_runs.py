@@ -3,6 +3,7 @@ import json
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import tempfile
 import unittest
@@ -13,6 +14,26 @@ nodes: {HV01: {memory: 4GiB}, HV02: {memory: 4GiB}, HV03: {memory: 4GiB}}
 vms: {web: {owner: HV02, memory: 32MiB}}
 """
 EXPECT = "function Expect([scriptblock] $Fact) { if (-not (& $Fact)) { throw \"This is false: $Fact\" } }"
+CONTINUES = r"""param([switch] $Resume)
+    $ErrorActionPreference = 'Stop'
+    if ($Resume) {
+        Unregister-ScheduledTask resume -Confirm:$false
+        Remove-Item $PSScriptRoot\state
+        Resume-ClusterNode $env:COMPUTERNAME | Out-Null
+        "$env:COMPUTERNAME continues in $(Get-Location)."
+        exit
+    }
+    Suspend-ClusterNode $env:COMPUTERNAME | Out-Null
+    $trigger = New-ScheduledTaskTrigger -AtStartup
+    $trigger.Delay = 'DELAY'
+    $action = New-ScheduledTaskAction powershell.exe "-NoProfile -File `"$PSCommandPath`" -Resume"
+    Register-ScheduledTask resume $action -Trigger $trigger -Force | Out-Null
+    try { Set-Content state 1; Restart-Computer -Force; Start-Sleep 3600 } finally { Remove-Item state }"""
+
+
+def children_of(parent):
+    listed = subprocess.run(["pgrep", "-P", str(parent)], capture_output=True, check=False)
+    return [int(word) for word in listed.stdout.split()]
 
 
 class ScriptTest(unittest.TestCase):
@@ -57,6 +78,15 @@ class Quick(ScriptTest):
         self.assertEqual((asked["fault_origin"]["line"], asked["fault_origin"]["cmdlet"]), (3, "Suspend-ClusterNode"))
         self.assertEqual((careless["outcome"], careless["exit"]), ("false-success", 0))
         self.assertFalse((self.folder / "left").exists())
+
+    def test_script_continues_in_its_startup_task(self):
+        options = "--run-on", "HV03", "--kinds", "node-returns-late,node-never-returns"
+        runs = self.result("fault sweep", CONTINUES.replace("DELAY", "PT2M"), *options)["runs"]
+        self.assertEqual(
+            {run["kind"]: (run["outcome"], run["exit"], run["exact_time"]) for run in runs},
+            {"node-returns-late": ("done", 0, True), "node-never-returns": ("gave-up", None, True)}, runs)
+        output = (self.folder / "runs/latest/baseline.txt").read_text()
+        self.assertIn(r"HV03 continues in C:\Windows\System32.", output)
 
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
@@ -104,6 +134,44 @@ class Deep(ScriptTest):
         run = self.result("run", script, "--run-on", "hv03")
         self.assertEqual((run["output"].strip(), run["exit"]), ("HV03", None))
         self.assertLess(run["duration_ms"], 60_000)
+
+    def test_startup_task_runs_on_real_processes(self):
+        run = self.result("run", CONTINUES.replace("DELAY", "PT2S"), "--run-on", "HV03", "--on", "processes")
+        self.assertEqual((run["outcome"], run["exit"]), ("done", 0), run)
+
+    def test_startup_task_beside_the_script_gives_no_verdict(self):
+        script = """Invoke-Command HV03 { schtasks /create /tn hello /sc onstart /tr hostname }
+            Restart-Computer HV03 -Wait"""
+        run = self.result("run", script)
+        self.assertEqual(run["verdict"], "inconclusive")
+        self.assertIn("while the script still runs on MGMT01", str(run["problems"]))
+
+    def test_exit_codes_are_those_of_windows_and_a_crash_has_none(self):
+        script = """$ErrorActionPreference = 'Stop'
+            try { Add-ClusterGroup a } catch { [Diagnostics.Process]::GetCurrentProcess().Kill() }
+            try { Add-ClusterGroup b } catch { [Environment]::Exit(3010) } finally { Add-ClusterGroup c }
+            try { Add-ClusterGroup d } catch { Stop-Process -Id $PID -Force }
+            try { Add-ClusterGroup e } catch { powershell '[Environment]::Exit(4); exit 9'; exit $LASTEXITCODE + 1 }"""
+        runs = self.result("fault sweep", script, *(f"--only={number}:refused" for number in (1, 2, 4, 5)))["runs"]
+        self.assertEqual([run["exit"] for run in runs], [None, 3010, -1, 5], runs)
+        self.assertEqual(runs[0]["verdict"], "inconclusive")
+        self.assertNotIn("createGroup/c", (self.folder / runs[1]["request_log"]).read_text())
+        self.assertIn("createGroup/c", (self.folder / runs[2]["request_log"]).read_text())
+        self.assertEqual(self.failsim("run", "exit 256").returncode, 1)
+
+    def test_dead_worker_is_replaced(self):
+        (self.folder / "a.ps1").write_text("Add-ClusterGroup a -ErrorAction Stop")
+        signals = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        os.mkfifo(signals / "gate")
+        # The check of the first run waits until this test has killed the worker.
+        check = f"cd '{signals}' && if [ -p gate ]; then cat gate && rm gate; fi"
+        words = "failsim fault sweep --script a.ps1 --kinds refused --jobs 1 --output json --check".split()
+        with subprocess.Popen([*words, check], cwd=self.folder, stdout=subprocess.PIPE) as sweep:
+            with open(signals / "gate", "wb"):
+                (worker,) = (child for child in children_of(sweep.pid)
+                             if pathlib.Path(f"/proc/{child}/cmdline").read_bytes().endswith(b"\0script\0"))
+                os.kill(worker, signal.SIGKILL)
+            self.assertEqual([run["outcome"] for run in json.load(sweep.stdout)["runs"]], ["gave-up"])
 
     def test_interrupted_script_keeps_its_files_and_runs_no_finally_block(self):
         script = """if (Test-Path paused) { Resume-ClusterNode HV01 -ErrorAction Stop; exit }

@@ -11,8 +11,10 @@ add_library(remote STATIC
   xml.cc
   script/file_tree.cc
   script/relay.cc
+  script/script_end.cc
   script/script_folder.cc
   script/script_run.cc
+  script/startup_tasks.cc
   script/worker.cc
   shell/command_line.cc
   shell/host.cc

@@ -61,8 +61,8 @@ struct ProgramEnd {
   std::string output;  // It contains standard output and standard error.
   std::vector<OutputMark> output_marks;
 
-  // These are known only for a script that has exited. The first two have the messages of the first
-  // errors and warnings that it displayed.
+  // These are known only for a script that has exited or has ended with its computer. The first two
+  // have the messages of the first errors and warnings that it displayed.
   std::vector<std::string> errors;
   std::vector<std::string> warnings;
   std::vector<std::string> not_simulated;  // An example is "cmdlet Get-ADUser".

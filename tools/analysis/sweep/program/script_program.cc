@@ -52,11 +52,8 @@ class ScriptCopy : public RunningCopy {
       end.output += plain(message.at("output"));
     } else if (message.contains("prompt")) {
       answer(plain(message.at("prompt")), message.at("is_stuck").as_bool(), end);
-    } else if (message.contains("stopped")) {
-      end.stopped = static_cast<StopReason>(message.at("stopped").to_number<int>());
-      end.stop_detail = plain(message.at("detail"));
     } else {
-      note_exit(message, end);
+      note_end(message, end);
     }
   }
 
@@ -67,13 +64,18 @@ class ScriptCopy : public RunningCopy {
     end.prompt = prompt;
   }
 
-  void note_exit(const json::object& message, ProgramEnd& end) const {
+  void note_end(const json::object& message, ProgramEnd& end) const {
     const auto texts = [&message](const char* key) {
       std::vector<std::string> all;
       for (const json::value& text : message.at(key).as_array()) all.push_back(plain(text));
       return all;
     };
-    end.exit = message.at("exit").to_number<int>();
+    if (message.contains("exit")) {
+      end.exit = message.at("exit").to_number<int>();
+    } else {
+      end.stopped = static_cast<StopReason>(message.at("stopped").to_number<int>());
+      end.stop_detail = plain(message.at("detail"));
+    }
     end.errors = texts("errors");
     end.warnings = texts("warnings");
     end.not_simulated = texts("not_simulated");
@@ -81,6 +83,8 @@ class ScriptCopy : public RunningCopy {
     end.output += "failsim does not simulate the " + boost::join(end.not_simulated, ", the ") +
                   ", and --strict was given.\n";
     end.exit = kExitFailed;
+    end.stopped = StopReason::kNone;
+    end.stop_detail.clear();
   }
 
   const bool is_strict_;
@@ -93,40 +97,55 @@ class ScriptCopy : public RunningCopy {
 class ScriptProgram : public Program {
  public:
   ScriptProgram(const Options& options, const ClusterDirectory& directory)
-      : options_(options), worker_(options, directory.path(), true) {
+      : options_(options),
+        folder_(directory.path()),
+        worker_(std::in_place, options, folder_, true) {
     prepare(0, false);  // PowerShell starts while the cluster is set up.
   }
 
   std::vector<ProgramEnd> run(RunClock& clock, const ProgramStart& start) override {
-    // The first copy restores the files, so the second one of the previous run must be at rest.
-    for (std::size_t copy = std::max(start.copies, std::exchange(last_copies_, start.copies));
-         copy-- > 0;) {
-      prepare(copy, start.keeps_files);
-      await_ready(copy);
+    if (!worker_) worker_.emplace(options_, folder_, true);
+    try {
+      prepare_copies(start);
+    } catch (const Failure&) {
+      // The worker may have died, and the script's files with it. Any other error happens again.
+      if (start.keeps_files) throw;
+      worker_.emplace(options_, folder_, true);
+      prepare_copies(start);
     }
     return supervise(
         [this](std::size_t copy) {
-          return std::make_unique<ScriptCopy>(options_, worker_.socket(copy), roots_.at(copy));
+          return std::make_unique<ScriptCopy>(options_, worker_->socket(copy), roots_.at(copy));
         },
         clock, start);
   }
 
  private:
+  // The first copy restores the files, so the second one of the previous run must be at rest.
+  void prepare_copies(const ProgramStart& start) {
+    for (std::size_t copy = std::max(start.copies, std::exchange(last_copies_, start.copies));
+         copy-- > 0;) {
+      prepare(copy, start.keeps_files);
+      await_ready(copy);
+    }
+  }
+
   // An exception may have abandoned the previous run, so it is stopped first.
   void prepare(std::size_t copy, bool keeps_files) {
-    worker_.socket(copy).send({{"stop", true}});
-    worker_.socket(copy).send({{"prepare", ++preparations_}, {"keeps_files", keeps_files}});
+    worker_->socket(copy).send({{"stop", true}});
+    worker_->socket(copy).send({{"prepare", ++preparations_}, {"keeps_files", keeps_files}});
   }
 
   void await_ready(std::size_t copy) {
     json::object message;
     while (message["ready"] != preparations_)
-      message = ScriptWorker::checked(worker_.socket(copy).receive());
+      message = ScriptWorker::checked(worker_->socket(copy).receive());
     roots_.at(copy) = message.at("pid").to_number<pid_t>();
   }
 
   const Options& options_;
-  ScriptWorker worker_;
+  const fs::path folder_;
+  std::optional<ScriptWorker> worker_;
   std::array<pid_t, 2> roots_ = {};
   std::size_t last_copies_ = 0;
   std::int64_t preparations_ = 0;

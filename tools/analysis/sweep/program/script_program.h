@@ -12,8 +12,8 @@ namespace failsim::cli::sweep {
 // cluster.
 void check_script(const Options& options);
 
-// The calling thread must live as long as the result. The script gets none of the variables of
-// ProgramStart, because they describe this machine.
+// If its worker process dies, that run throws a Failure, and the next run starts another worker.
+// The script gets none of the variables of ProgramStart, because they describe this machine.
 std::unique_ptr<Program> make_script_program(const Options& options,
                                              const ClusterDirectory& directory);
 

@@ -4,7 +4,8 @@
 //
 //   {prepare: N, keeps_files}      The first copy restores the files. The reply is {ready: N, pid}.
 //   {run}                          Any number of {output} and {prompt, is_stuck} follow, and then
-//                                  {exit, errors, warnings, not_simulated} or {stopped, detail}.
+//                                  {exit} or {stopped, detail}, each with the lists errors,
+//                                  warnings and not_simulated.
 //   {answer}                       This answers a prompt.
 //   {stop}                         This ends the run, unless it has ended already.
 //

@@ -20,35 +20,30 @@ constexpr int kMostPromptsInRow = 200;
 constexpr lockstep::Message kNextChange = {
     .value = INT64_MAX, .verb = lockstep::Verb::kDeadline, .ends_at_change = 1};
 
-// The message comes from the sandbox, so it may contain anything.
-json::array texts_reported(const json::object& message, const char* key) {
-  json::array texts;
-  for (const json::value& text : cli::array_in(message, key))
-    texts.emplace_back(as_one_line(cli::plain(text)));
-  return texts;
-}
-
 }  // namespace
 
 ScriptRun::ScriptRun(const cli::ClusterDirectory& directory, const Sandbox& sandbox, Host& host,
-                     cli::JsonSocket& sweep)
+                     cli::JsonSocket& sweep, StartupTasks& tasks, ScriptEnd& end)
     : directory_(directory),
       host_(host),
       sweep_(sweep),
+      tasks_(tasks),
+      end_(end),
       relay_(std::in_place, directory, sandbox, account_of(Role::kBreak)),
       page_(cli::lockstep_page(directory)) {}
 
-void ScriptRun::run(const Job& job) {
-  if (job.computer().process && page_ != nullptr) changes_.emplace(directory_).send(kNextChange);
-  host_.send(job.order());
-  while (!is_over()) step(job.computer());
+void ScriptRun::run(const Computer& computer, const json::object& order) {
+  if (computer.process && page_ != nullptr) changes_.emplace(directory_).send(kNextChange);
+  host_.send(order);
+  while (!is_over_) step(computer);
   relay_.reset();
   changes_.reset();
+  tasks_.check_none_due_beside(computer);
 }
 
 void ScriptRun::stop(StopReason reason, const std::string& detail) {
-  end_["stopped"] = static_cast<int>(reason);
-  end_["detail"] = detail;
+  is_over_ = true;
+  end_.stop(reason, detail);
 }
 
 void ScriptRun::step(const Computer& computer) {
@@ -66,16 +61,20 @@ void ScriptRun::step(const Computer& computer) {
   if (computer.is_gone())
     return stop(StopReason::kComputerOff, "ended when its computer " + computer.name + " went off");
   if (answer) reply(*answer);
-  while (!is_over()) {
+  while (!is_over_) {
     const std::optional<json::object> message = host_.take_message();
     if (!message) break;
-    handle(*message);
+    handle(*message, computer);
   }
-  if (is_over()) return;
-  if (!is_open) {  // The script has called [Environment]::Exit, or PowerShell has crashed.
-    handle({{"exit", host_.process().exit_status()}});
-    is_spent_ = true;
-  } else if (Clock::now() >= next_check_) {
+  if (is_over_) return;
+  if (!is_open) {
+    cli::fail(Code::kOperationAborted,
+              "PowerShell has crashed or was killed, with the status " +
+                  std::to_string(host_.process().exit_status()) + ".",
+              "Check whether this machine has run out of memory, and raise --sandbox-memory if the "
+              "script needs more.");
+  }
+  if (Clock::now() >= next_check_) {
     next_check_ = Clock::now() + kBetweenLimitChecks;
     const std::optional<std::string> excess = host_.process().excess();
     if (!excess) return;
@@ -84,11 +83,13 @@ void ScriptRun::step(const Computer& computer) {
   }
 }
 
-void ScriptRun::handle(const json::object& message) {
+void ScriptRun::handle(const json::object& message, const Computer& computer) {
   if (const json::value* const exit = message.if_contains("exit")) {
-    end_["exit"] = exit->is_int64() ? static_cast<int>(exit->get_int64()) : kExitFailed;
-    for (const char* key : {"errors", "warnings", "not_simulated"})
-      end_[key] = texts_reported(message, key);
+    end_.exit(exit->is_int64() ? static_cast<int>(exit->get_int64()) : kExitFailed);
+    end_.add_remarks(message);
+    is_over_ = true;
+    has_returned_ = !message.contains("is_abrupt");
+    owes_reply_ = owes_reply_ || !has_returned_;
     return;
   }
   // A second request could fill the relay's socket, and block this process.
@@ -99,7 +100,9 @@ void ScriptRun::handle(const json::object& message) {
                         {"is_stuck", ++prompts_since_request_ > kMostPromptsInRow}});
   }
   prompts_since_request_ = 0;
-  relay_->socket().send(cli::object_in(message, "ask"));
+  const json::object& request = cli::object_in(message, "ask");
+  if (cli::text_in(request, "target").ends_with("/records")) tasks_.check_none_due_beside(computer);
+  relay_->socket().send(request);
 }
 
 void ScriptRun::reply(const json::object& message) {
@@ -119,7 +122,7 @@ bool ScriptRun::recover() {
 // output is dropped, because a process that is killed would not run them.
 bool ScriptRun::await_readiness() {
   const Clock::time_point began = Clock::now();
-  Clock::time_point deadline = began + (has_exited() ? kLongestSessionReset : kLongestStop);
+  Clock::time_point deadline = began + (has_returned_ ? kLongestSessionReset : kLongestStop);
   host_.interrupt();
   while (Clock::now() < deadline) {
     if (owes_reply_) reply({{"stop", true}});
@@ -128,7 +131,8 @@ bool ScriptRun::await_readiness() {
     host_.take_output();
     if (!message) continue;
     if (message->contains("ready")) return true;
-    owes_reply_ = !message->contains("exit");
+    owes_reply_ = !message->contains("exit") || message->contains("is_abrupt");
+    end_.add_remarks(*message);
     if (!owes_reply_) deadline = began + kLongestSessionReset;
   }
   return false;

@@ -14,6 +14,7 @@ namespace failsim::remote {
 namespace {
 
 using cli::JsonSocket;
+using cli::sweep::StopReason;
 
 // Returns a name that no node has.
 std::string management_computer(const cli::ClusterDirectory& directory) {
@@ -36,6 +37,16 @@ bool report_failure(const JsonSocket& sweep, const std::function<void()>& work) 
   }
   sweep.send({{"error", cli::to_json(failure.error)}, {"status", failure.exit}});
   return false;
+}
+
+// No virtual time passes while the result exists. A message from the sweep ends the wait for that.
+std::unique_ptr<cli::LockstepConnection> hold_virtual_time(const cli::ClusterDirectory& directory,
+                                                           const JsonSocket& sweep) {
+  if (cli::lockstep_page(directory) == nullptr) return nullptr;
+  auto turn = std::make_unique<cli::LockstepConnection>(directory);
+  turn->send({.verb = lockstep::Verb::kTurn});
+  turn->receive(sweep.descriptor());
+  return turn;
 }
 
 // Each copy of the script has a process with one of these, and one warm PowerShell.
@@ -71,11 +82,12 @@ class ScriptServer {
       const bool is_done = report_failure(sweep, [&] {
         if (command.contains("run")) run(sweep, copy);
         if (!command.contains("prepare")) return;
-        if (copy == 1) restore_disk(command.at("keeps_files").as_bool());
-        start_host();
+        prepare(copy, command.at("keeps_files").as_bool());
         sweep.send({{"ready", command.at("prepare")}, {"pid", ::getpid()}});
       });
-      if (!is_done) host_.reset();
+      if (is_done) continue;
+      last_run_.reset();
+      host_.reset();
     }
   }
 
@@ -92,6 +104,20 @@ class ScriptServer {
         sandbox_, directory_, account_, [] { return false; }, "script_host.ps1");
   }
 
+  void recover_host() {
+    const bool is_usable = !last_run_ || last_run_->recover();
+    last_run_.reset();
+    if (!is_usable) host_.reset();
+  }
+
+  void prepare(int copy, bool keeps_files) {
+    if (!keeps_files) tasks_.reset();
+    if (copy == 1 && !keeps_files) forget_taken_tasks(directory_);
+    if (copy == 1) restore_disk(keeps_files);
+    left_disk_.reset();
+    start_host();
+  }
+
   // Files that are kept are written again too, which ends the locks of the previous run.
   void restore_disk(bool keeps_files) {
     if (!fresh_disk_) {
@@ -103,7 +129,6 @@ class ScriptServer {
     if (keeps_files && !left_disk_) left_disk_ = read_disk();
     write_tree(keeps_files ? *left_disk_ : *fresh_disk_, sandbox_.disk_of(account_));
     if (!keeps_files) write_tree({}, sandbox_.disk_of(account_of(Role::kOperate)));
-    left_disk_.reset();
   }
 
   // Returns nothing if the computer is off.
@@ -119,28 +144,85 @@ class ScriptServer {
     return running_node(directory_, *node);
   }
 
-  Job job_on(const Computer& computer, int copy) const {
+  json::object order_for(const Computer& computer, int copy) const {
     const std::string folder = std::string("C:\\") + kScriptFolder;
     Command command{Command::Kind::kFile, folder + "\\" + file_.filename().string()};
     for (const json::value& word : settings_.at("arguments").as_array())
       command.arguments.push_back(cli::plain(word));
     json::object environment = {{"FAILSIM_SWEEP_COPY", std::to_string(copy)}};
     if (!computer.process) environment["FAILSIM_MANAGER"] = computer.name;
-    return {command, {.computer = computer, .environment = environment, .folder = folder}};
+    return Job(command, {.computer = computer, .environment = environment, .folder = folder})
+        .order();
   }
 
   void run(JsonSocket& sweep, int copy) {
+    end_ = {};
+    // A node may have booted between the first and the second start of the script.
+    if (tasks_) {
+      continue_in_tasks(sweep, copy);
+    } else {
+      tasks_.emplace(directory_);
+    }
+    if (end_.may_continue()) run_script(sweep, copy);
+    sweep.send(end_.message());
+    recover_host();
+  }
+
+  void run_script(JsonSocket& sweep, int copy) {
+    settle(sweep);
+    end_ = {};
     const std::optional<Computer> running = computer();
     if (!running) {
-      return sweep.send(
-          {{"stopped", static_cast<int>(cli::sweep::StopReason::kComputerOff)},
-           {"detail", "did not start, because its computer " + setting("run_on") + " is off"}});
+      return end_.stop(StopReason::kComputerOff,
+                       "did not start, because its computer " + setting("run_on") + " is off");
     }
-    ScriptRun run(directory_, sandbox_, *host_, sweep);
-    run.run(job_on(*running, copy));
-    if (!run.has_exited()) left_disk_ = read_disk();
-    sweep.send(run.end());
-    if (!run.recover()) host_.reset();
+    perform(sweep, *running, order_for(*running, copy));
+    continue_in_tasks(sweep, copy);
+  }
+
+  void continue_in_tasks(JsonSocket& sweep, int copy) {
+    while (end_.may_continue()) {
+      std::optional<StartupTask> task = tasks_->take_due();
+      if (!task && !tasks_->pending()) return;
+      settle(sweep);
+      if (!task) task = tasks_->await_next(sweep.descriptor());
+      if (!task) return end_without_task(sweep);
+      sweep.send(
+          {{"output", "failsim: " + task->computer.name +
+                          " has booted, and runs the start-up task '" + task->name + "'.\n"}});
+      json::object order = order_for(task->computer, copy);
+      order["task"] = task->xml;
+      perform(sweep, task->computer, order);
+    }
+  }
+
+  void end_without_task(JsonSocket& sweep) {
+    if (sweep.take()) return end_.stop(StopReason::kKilled);
+    if (const std::optional<StartupTask> task = tasks_->pending()) {
+      end_.stop(StopReason::kComputerOff, "did not continue in the start-up task '" + task->name +
+                                              "', because " + task->computer.name +
+                                              " did not boot");
+    }
+  }
+
+  void perform(JsonSocket& sweep, const Computer& computer, const json::object& order) {
+    if (left_disk_) restore_disk(true);
+    left_disk_.reset();
+    if (!host_) {
+      const auto turn = hold_virtual_time(directory_, sweep);
+      start_host();
+    }
+    last_run_.emplace(directory_, sandbox_, *host_, sweep, *tasks_, end_).run(computer, order);
+    if (last_run_->has_returned()) return;
+    left_disk_ = read_disk();
+    if (end_.may_continue()) settle(sweep);  // PowerShell has yet to report the script's errors.
+  }
+
+  // Stops what is left of the last job, while the sweep's run goes on.
+  void settle(const JsonSocket& sweep) {
+    if (!last_run_) return;
+    const auto turn = hold_virtual_time(directory_, sweep);
+    recover_host();
   }
 
   const json::object settings_;
@@ -150,6 +232,9 @@ class ScriptServer {
   FileTree folder_;
   Sandbox sandbox_;
   std::optional<Host> host_;
+  std::optional<StartupTasks> tasks_;
+  ScriptEnd end_;
+  std::optional<ScriptRun> last_run_;  // It exists until PowerShell has recovered from it.
   std::optional<FileTree> fresh_disk_;
   // This is the disk of a script that was stopped, before its `finally` blocks ran.
   std::optional<FileTree> left_disk_;

@@ -105,6 +105,11 @@ Add-Facade $core.GetType('System.Environment') -Overrides @{
     get_OSVersion       = { [OperatingSystem]::new('Win32NT', "$((Get-HostFact Win32_OperatingSystem).Version).0") }
     get_ProcessorCount  = { (Get-HostFact Win32_ComputerSystem).NumberOfLogicalProcessors }
     GetFolderPath       = { param([object] $folder) Get-SpecialFolder $folder }
+    Exit                = {
+        param([int] $code)
+        if ([AppDomain]::CurrentDomain.GetData('Failsim.ScriptHost')) { windows\Exit-Script $code }
+        [Failsim.EnvironmentVariable]::Original::Exit($code)
+    }
 
     # The user and the machine have the variables of the process.
     GetEnvironmentVariable = {

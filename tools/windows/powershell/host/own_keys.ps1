@@ -47,6 +47,10 @@ function Set-OwnKey([string] $Path, [string] $Name, [object] $Value, [string] $K
     if (-not (Test-RegistryKey $Path)) {
         throw [Management.Automation.ItemNotFoundException]::new("The key HKLM\$Path does not exist.")
     }
+    # Nobody logs on, so a swept script would not continue from such a value.
+    if ($env:FAILSIM_SWEEP -and $Path -match '\\CurrentVersion\\(Run|RunOnce)\z') {
+        Add-Asked feature "$($Matches[1]) commands" -Missing
+    }
     $kinds = $Kind ? @($RegistryKinds.Keys) -eq $Kind :
         ('DWord', 'QWord', 'Binary').Where({ $Value -is $RegistryKinds[$_] }) +
         ($Value -is [array] ? 'MultiString' : 'String')

@@ -36,6 +36,7 @@ function Invoke-PowerShell([string[]] $Words, [string] $Stdin) {
         return @{ stdout = ''; stderr = "$($_.Exception.GetBaseException().Message)`r`n"; exit = 1 }
     }
     $job.folder = $ExecutionContext.SessionState.Path.CurrentFileSystemLocation.ProviderPath
+    $job.interruption = [AppDomain]::CurrentDomain.GetData('Failsim.Interruption')
     $written = @{ stdout = [Text.StringBuilder]::new(); stderr = [Text.StringBuilder]::new() }
     $Inner.Session ??= Open-Session
     # Without input of its own, it shares that of the outer job.

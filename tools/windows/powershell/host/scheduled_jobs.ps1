@@ -4,12 +4,15 @@ $JobFolder = '\Microsoft\Windows\PowerShell\ScheduledJobs\'
 
 function New-JobTrigger {
     # .SYNOPSIS
-    # Creates a trigger for a scheduled job. Only -AtStartup fires, and without a delay.
+    # Creates a trigger for a scheduled job. Only -AtStartup fires. Its delay counts only with --script.
     [CmdletBinding()]
     param([switch] $AtStartup, [switch] $AtLogOn, [switch] $Once, [switch] $Daily, [switch] $Weekly, [datetime] $At,
         [DayOfWeek[]] $DaysOfWeek, [uint32] $DaysInterval, [uint32] $WeeksInterval, [timespan] $RandomDelay,
         [timespan] $RepetitionInterval, [timespan] $RepetitionDuration, [string] $User)
-    New-ScheduledTaskTrigger @PSBoundParameters
+    $trigger = New-ScheduledTaskTrigger @PSBoundParameters
+    # Windows waits for the whole of this time after a boot.
+    if ($AtStartup -and $RandomDelay) { $trigger.Delay = [Xml.XmlConvert]::ToString($RandomDelay) }
+    $trigger
 }
 
 function New-ScheduledJobOption {

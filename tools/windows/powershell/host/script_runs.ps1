@@ -1,5 +1,5 @@
-# Runs a sweep's script again and again. During a run, it never waits with a timeout, because that would let virtual
-# time pass.
+# Runs a sweep's script again and again. While the script runs, this file never waits with a timeout, because that would
+# let virtual time pass.
 
 function Open-Output([IO.FileAccess] $Access) {
     [IO.FileStream]::new([Microsoft.Win32.SafeHandles.SafeFileHandle]::new(1, $false), $Access, 0)
@@ -7,6 +7,17 @@ function Open-Output([IO.FileAccess] $Access) {
 
 function Send-News([hashtable] $News) {
     $null = Use-Channel { param([hashtable] $channel) Write-Message $channel $News }
+}
+
+function Invoke-AttachedJob([hashtable] $Session, [hashtable] $Job) {
+    Invoke-Job $Session $Job ([IO.Stream]::Null) { param([hashtable] $piece) $terminal.Write($piece.stderr) }
+}
+
+# Returns the exit code of the task's last action.
+function Invoke-StartupTask([hashtable] $Session, [hashtable] $Job) {
+    $task = Invoke-InRunspace $Session.Runspace 'windows\ConvertFrom-StartupTask @args' $Job.task
+    if ($Job.interruption.Wait($task.Delay)) { return 1 }
+    Invoke-AttachedJob $Session ($task.Job + @{ environment = $Job.environment; interruption = $Job.interruption })
 }
 
 # Returns false if the run has left something that only the end of this process removes.
@@ -51,7 +62,8 @@ do {
     $job.interruption = $interruptions.ReadAsync([byte[]]::new(1), 0, 1)
     [AppDomain]::CurrentDomain.SetData('Failsim.Interruption', $job.interruption)
     $null = Invoke-InRunspace $session.Runspace 'windows\Initialize-SweepRun @args' $job.environment.FAILSIM_SWEEP_COPY
-    $code = Invoke-Job $session $job ([IO.Stream]::Null) { param([hashtable] $piece) $terminal.Write($piece.stderr) }
+    [AppDomain]::CurrentDomain.SetData('Failsim.ScriptHost', $session.Host.InstanceId)
+    $code = $job['task'] ? (Invoke-StartupTask $session $job) : (Invoke-AttachedJob $session $job)
     [Threading.Mutex]::CloseAll()
     $missing = foreach ($one in Get-Asked) { if (-not $one.is_there) { "$($one.kind) $($one.name)" } }
     Send-News @{
@@ -61,4 +73,5 @@ do {
     if (Test-ForeignAssembly) { break }
     $session = Reset-Session $session
 } while (Clear-Process $session)
-[Environment]::Exit(0)  # The threads that a script has left would keep the process alive.
+# The threads that a script has left would keep the process alive.
+[Failsim.EnvironmentVariable]::Original::Exit(0)

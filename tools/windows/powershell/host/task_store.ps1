@@ -29,11 +29,20 @@ function Get-TaskRun([string] $Name) { (Get-Record $env:COMPUTERNAME ScheduledTa
 
 function Test-TaskEnabled([xml] $Task) { $Task.DocumentElement['Settings']?['Enabled']?.InnerText -ne 'false' }
 
+function Get-StartupDelay([xml] $Task) {
+    $text = $Task.SelectSingleNode('//*[local-name()="BootTrigger"]/*[local-name()="Delay"]')?.InnerText
+    try { $text ? [Xml.XmlConvert]::ToTimeSpan($text) : [timespan]::Zero }
+    catch [FormatException] {
+        throw (New-Refusal InvalidTask InvalidArgument "The delay '$text' is not a duration such as PT5M.")
+    }
+}
+
 function ConvertTo-TaskField([string] $Xml) {
     $task = $Xml -as [xml]
     if (-not ${task}?.SelectSingleNode('//*[local-name()="Exec"]')) {
         throw (New-Refusal InvalidTask InvalidArgument 'The task is not valid XML with an action that runs a program.')
     }
+    $null = Get-StartupDelay $task
     $triggers = $task.SelectNodes('//*[local-name()="BootTrigger"][not(*[local-name()="Enabled"]="false")]')
     @{ Xml = $Xml; RunsAtStartup = $triggers.Count -gt 0 -and (Test-TaskEnabled $task) }
 }

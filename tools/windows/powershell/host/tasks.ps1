@@ -52,7 +52,7 @@ function New-ScheduledTaskAction {
 # These cmdlets only collect their parameters in an object. A task keeps those objects in its element Data.
 function New-ScheduledTaskTrigger {
     # .SYNOPSIS
-    # Creates a trigger for a scheduled task. Only -AtStartup fires, and without a delay.
+    # Creates a trigger for a scheduled task. Only -AtStartup fires. Its Delay counts only with --script.
     [CmdletBinding()]
     param([switch] $AtStartup, [switch] $AtLogOn, [switch] $Once, [switch] $Daily, [switch] $Weekly, [datetime] $At,
         [DayOfWeek[]] $DaysOfWeek, [uint32] $DaysInterval, [uint32] $WeeksInterval, [timespan] $RandomDelay,
@@ -110,7 +110,10 @@ function Format-TaskXml([psobject] $Task) {
             "$(& $element WorkingDirectory $one.WorkingDirectory)</Exec>"
     }
     $triggers = foreach ($one in $Task.Triggers) {
-        if ((Test-StartupTrigger $one) -and $one.Enabled) { '<BootTrigger/>' }
+        if ((Test-StartupTrigger $one) -and $one.Enabled) {
+            $delay = $one.PSObject.Properties['Delay']?.Value
+            "<BootTrigger>$($delay ? (& $element Delay $delay) : '')</BootTrigger>"
+        }
     }
     $data = [Management.Automation.PSSerializer]::Serialize(@{
             Triggers = $Task.Triggers; Settings = $Task.Settings; Principal = $Task.Principal

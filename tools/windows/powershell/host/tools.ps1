@@ -90,7 +90,7 @@ $Builtins.ping = {
 $Builtins.schtasks = {
     param([string] $arguments)
     $flags = 'create', 'delete', 'query', 'run', 'f', 'it', 'np'
-    $valued = 'tn', 'tr', 'sc', 'mo', 'st', 'sd', 'd', 'ru', 'rp', 'rl'
+    $valued = 'tn', 'tr', 'sc', 'mo', 'st', 'sd', 'd', 'ru', 'rp', 'rl', 'delay'
     $options = (Split-Option schtasks $arguments $flags $valued).Options
     $name, $lines = "$($options['tn'])", @()
     try {
@@ -103,6 +103,7 @@ $Builtins.schtasks = {
         elseif ($options['create'] -and "$($options['tr'])" -match '(?s)^\s*("[^"]*"|\S+)\s*(.*)') {
             $action = New-ScheduledTaskAction $Matches[1] $Matches[2]
             $trigger = $options['sc'] -eq 'onstart' ? (New-ScheduledTaskTrigger -AtStartup) : $null
+            if ($trigger) { $trigger.Delay = "$($options['delay'])" -replace '^(\d+):(\d+)$', 'PT$1M$2S' }
             $replaces = [bool] $options['f']
             $null = Register-ScheduledTask $name $action -Trigger $trigger -Force:$replaces -ErrorAction Stop
             if (-not $trigger) {

@@ -189,4 +189,4 @@ Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument,
     Test-RegistryKey, New-JobTrigger, New-ScheduledJobOption, Get-ScheduledJob, *Register-ScheduledJob,
     Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive,
-    Expand-Archive, Initialize-SweepRun, Request-Answer
+    Expand-Archive, Initialize-SweepRun, Request-Answer, Exit-Script, ConvertFrom-StartupTask
