@@ -60,6 +60,18 @@ std::set<NodeId> wanted_voters(const ClusterState& state, const ContactWith& con
   return wanted;
 }
 
+// Returns the wanted member that gets its vote next, or kNoNode. The way from one voter to three
+// leads through two, which are both needed. A node that has just returned is the likeliest to fail
+// again, so the node that has been Up longest comes first. The witness comes last.
+NodeId next_to_vote(const ClusterState& state, const std::set<NodeId>& voters,
+                    std::set<NodeId> wanted) {
+  for (const NodeId voter : voters) wanted.erase(voter);
+  if (wanted.empty()) return kNoNode;
+  return std::ranges::min(wanted, {}, [&state](NodeId member) {
+    return is_witness(member) ? kNever : state.node(member)->changed_ns();
+  });
+}
+
 std::string why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
   if (is_witness(member)) {
     if (member != state.cluster().witness()) return std::string(kWitnessReplaced);
@@ -140,8 +152,7 @@ std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& stat
     return std::nullopt;
   };
   if (auto change = loss(false)) return change;
-  for (const NodeId member : wanted) {
-    if (voters.contains(member)) continue;
+  if (const NodeId member = next_to_vote(state, voters, wanted); member != kNoNode) {
     return seat_change(
         member, pb::SEAT_VOTES,
         is_witness(member) ? std::string(kEvenVoters) : "it is Up and has caught up");

@@ -63,6 +63,29 @@ TEST(Votes, ComeToRestAndNoStepLosesTheQuorum) {
   EXPECT_GT(clusters, 500);
 }
 
+TEST(Votes, QuorumNeverDependsOnANodeThatHasJustReturned) {
+  for (const NodeId returned : {2u, 3u}) {
+    ClusterState state = ClusterState::born(formed_of(3, 1 << 20));
+    state.put_property(ObjectKind::kCluster, "", "DynamicQuorum", Value::dword(1));
+    for (NodeId id = 1; id <= 3; ++id) {
+      pb::Node node = *state.node(id);
+      node.set_state(pb::NODE_UP);
+      node.set_seat(id == 1 ? pb::SEAT_VOTES : pb::SEAT_LEARNS);
+      node.set_changed_ns(id == returned ? 300 * kSecond : kSecond);
+      state.put(node);
+    }
+    const auto contact = [](NodeId) { return raft::Contact::kCaughtUp; };
+    Index steps = 0;
+    while (const auto change = next_seat_change(state, contact)) {
+      pb::Command command;
+      *command.mutable_change_seat() = *change;
+      apply(state, command, ++steps);
+      ASSERT_TRUE(raft::is_quorum(voters_of(state), [&](NodeId id) { return id != returned; }));
+    }
+    EXPECT_EQ(voters_of(state).size(), 3u);
+  }
+}
+
 TEST(Votes, TwoAtOnceOrOneTooEarlyBreakS34) {
   invariants::VoteChanges changes;
   invariants::Findings findings;
