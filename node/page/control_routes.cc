@@ -144,9 +144,9 @@ HttpResponse response_to(const ControlCommand& command, const Printed& printed) 
 class FirstResponses {
  public:
   // Returns the function with which to respond, or nothing if the request is a repetition.
-  Respond begin(const HttpRequest& request, Respond respond) {
+  Respond begin(const HttpRequest& request, std::uint64_t run, Respond respond) {
     if (request.request_id.empty() || request.method == "GET") return respond;
-    const std::string key = request.request_id + " " + request.target;
+    const std::string key = std::to_string(run) + " " + request.request_id + " " + request.target;
     for (const std::shared_ptr<Entry>& known : entries_) {
       if (known->key != key) continue;
       known->response ? respond(*known->response) : known->waiting.push_back(std::move(respond));
@@ -178,6 +178,7 @@ class ControlRoutes {
       : serve_(std::move(serve)),
         may_break_(config.may_break),
         explains_(config.explains),
+        run_number_(config.run_number),
         actions_(config.commands),
         waits_(for_waits(config.commands)) {}
 
@@ -197,7 +198,8 @@ class ControlRoutes {
     }
     const Result<Words> words = words_for(*command, *route, *target, request.body);
     if (!words) return respond(response_of(words.error()));
-    const Respond first = responses_.begin(request, std::move(respond));
+    const Respond first =
+        responses_.begin(request, run_number_ ? run_number_() : 0, std::move(respond));
     if (!first) return;
     const auto done = [command, first](const Printed& printed) {
       first(response_to(*command, printed));
@@ -217,6 +219,7 @@ class ControlRoutes {
   const HttpHandler serve_;
   const bool may_break_;
   const bool explains_;
+  const std::function<std::uint64_t()> run_number_;
   Commands actions_;
   Commands waits_;  // They have a limit of their own, so that they cannot block what they wait for.
   FirstResponses responses_;

@@ -19,6 +19,8 @@ struct ControlConfig {
   // A node explains incidents by itself. The control endpoint runs the command, which needs no
   // node.
   bool explains = false;
+  // If this is set, a Request-Id marks a repetition only while it returns the same number.
+  std::function<std::uint64_t()> run_number = nullptr;
 };
 
 // Returns a handler that leaves all other requests to `serve`.

@@ -40,6 +40,26 @@ TEST_F(SweepReplay, NeedsNoBaselineAndComparesTheRequests) {
   EXPECT_PRED2(includes_text, later, "is now `+7.0");
 }
 
+// Before each run, the endpoint must forget each Request-Id, and that it has switched to node-2.
+TEST_F(SweepReplay, RepeatsAProgramThatUsesTheControlEndpoint) {
+  const std::string script = R"sh(
+    node=${FAILSIM_URLS%%,*}
+    post() {
+      curl -fsS -X POST -H "Authorization: Bearer $(cat "$FAILSIM_TOKEN_FILE")" \
+        -H "Request-Id: test:$1" "${node%.*}.253:${node##*:}/v1/nodes/$2"
+    }
+    post 1 node-3/pause && post 2 node-1/kill && post 3 node-3/resume && post 4 node-1/start)sh";
+  const std::string name = "resumeNode/node-3:answer-lost";
+  EXPECT_EQ(
+      verdicts({"--on", "virtual", "--only", name, "--only", name}, script + "; true", 1).size(),
+      1U);
+  EXPECT_EQ(first_run().at("exact_time"), true);
+  const std::string log = report_file("run-1.requests.json");
+  EXPECT_PRED2(includes_text, log, "node-1  POST /v1/nodes/node-3/pause");
+  EXPECT_PRED2(includes_text, log, "killNode/node-1");
+  EXPECT_EQ(report_file("run-2.requests.json"), log);
+}
+
 TEST_F(SweepReplay, SaysWhyItRunsANewBaseline) {
   record();
   EXPECT_PRED2(includes_text, replay("echo >> job.sh", 3), "job.sh has changed");

@@ -3,12 +3,14 @@
 #include <thread>
 
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
 
 #include "node/api/routes.h"
 #include "node/base/log.h"
 #include "node/base/timer.h"
 #include "node/page/control_routes.h"
 #include "node/page/dashboard.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/node_proxy.h"
 #include "tools/base/errors.h"
 
@@ -17,11 +19,13 @@ namespace failsim::cli {
 class ControlEndpoint::Server {
  public:
   Server(const ClusterDirectory& directory, const ClusterDescription& description, bool may_break)
-      : config_{{node::command_line_program(), directory.path(), "",
+      : directory_(directory),
+        config_{{node::command_line_program(), directory.path(), "",
                  std::bind_front(node::call_after, std::ref(io_))},
                 may_break,
                 description.is_virtual,
-                /*explains=*/true},
+                /*explains=*/true,
+                [this] { return run_number_; }},
         commands_(config_.commands),
         proxy_(io_, directory, description) {
     node::HttpServerConfig config;
@@ -38,6 +42,14 @@ class ControlEndpoint::Server {
   ~Server() { io_.stop(); }
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
+
+  void note_reset() {
+    if (lockstep_page(directory_) == nullptr) return;
+    boost::asio::post(io_, [this] {
+      ++run_number_;
+      proxy_.forget_preferred_node();
+    });
+  }
 
  private:
   // A request that throws loses its connection, but must not end the cluster.
@@ -69,6 +81,8 @@ class ControlEndpoint::Server {
   }
 
   boost::asio::io_context io_{1};
+  const ClusterDirectory directory_;
+  std::uint64_t run_number_ = 0;
   const node::ControlConfig config_;
   node::Commands commands_;
   NodeProxy proxy_;
@@ -81,5 +95,9 @@ ControlEndpoint::ControlEndpoint(const ClusterDirectory& directory,
     : server_(std::make_unique<Server>(directory, description, may_break)) {}
 
 ControlEndpoint::~ControlEndpoint() = default;
+
+void ControlEndpoint::note_reset() const {
+  server_->note_reset();
+}
 
 }  // namespace failsim::cli

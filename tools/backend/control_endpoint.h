@@ -20,6 +20,10 @@ class ControlEndpoint {
   ControlEndpoint(const ControlEndpoint&) = delete;
   ControlEndpoint& operator=(const ControlEndpoint&) = delete;
 
+  // Call it after each reset. In lockstep, a reset begins another run of a program, which must not
+  // depend on the earlier runs. The endpoint then forgets its responses and its choice of a node.
+  void note_reset() const;
+
  private:
   class Server;
   std::unique_ptr<Server> server_;

@@ -3,9 +3,14 @@
 #include <algorithm>
 #include <memory>
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <fcntl.h>
+
 #include "node/base/timer.h"
 #include "node/page/dashboard.h"
 #include "tools/backend/client/http.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/node_process.h"
 #include "tools/base/errors.h"
 
@@ -35,10 +40,26 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
 
   HttpRequest addressed(NodeId node, const node::HttpRequest& request,
                         std::chrono::milliseconds limit) const {
+    const bool is_in_lockstep = clock_ != nullptr;
     return {request.method, proxy_.description_.node_address(node),
             kApiPort,       request.target,
             proxy_.secret_, request.request_id,
-            request.body,   limit};
+            request.body,   limit,
+            is_in_lockstep, is_in_lockstep};
+  }
+
+  // `verb` decides whether virtual time skips for the sake of this wait.
+  void call_after(Duration delay, lockstep::Verb verb, std::function<void()> callback) const {
+    if (clock_ == nullptr) return node::call_after(proxy_.io_, delay, std::move(callback));
+    using Socket = boost::asio::posix::stream_descriptor;
+    const auto connection = std::make_shared<LockstepConnection>(proxy_.directory_);
+    connection->send({.value = clock_->steady_ns + delay, .verb = verb});
+    const auto socket =
+        std::make_shared<Socket>(proxy_.io_, ::fcntl(connection->descriptor(), F_DUPFD_CLOEXEC, 0));
+    socket->async_wait(Socket::wait_read, [connection, socket, callback = std::move(callback)](
+                                              const boost::system::error_code&) {
+      if (connection->receive()) callback();  // Otherwise, a reset has ended the run.
+    });
   }
 
   void probe_next() {
@@ -67,7 +88,7 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
 
   // Ends an attempt whose client has gone, or whose node has been frozen.
   void watch(NodeId node, int attempt) {
-    node::call_after(proxy_.io_, kSecond, [weak = weak_from_this(), node, attempt] {
+    call_after(kSecond, lockstep::Verb::kDeadline, [weak = weak_from_this(), node, attempt] {
       const std::shared_ptr<Call> call = weak.lock();
       if (call == nullptr || call->retries_ != attempt) return;
       if (call->request_.asker->is_gone || !is_responsive(call->proxy_.directory_, node))
@@ -88,8 +109,8 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
                                     request_.method != "GET");
     if ((!is_answered || is_election(answer)) && ++retries_ < kMostRetries &&
         !request_.asker->is_gone) {
-      return node::call_after(proxy_.io_, kRetryPause,
-                              std::bind_front(&Call::choose_node, shared_from_this()));
+      return call_after(kRetryPause, lockstep::Verb::kSleep,
+                        std::bind_front(&Call::choose_node, shared_from_this()));
     }
     if (!is_answered || (may_be_done_ && answer.status == http_status(Code::kNoQuorum)))
       return give_up();
@@ -110,6 +131,7 @@ class NodeProxy::Call : public std::enable_shared_from_this<Call> {
   }
 
   NodeProxy& proxy_;
+  const std::shared_ptr<const lockstep::Page> clock_ = lockstep_page(proxy_.directory_);
   node::HttpRequest request_;
   const node::Respond respond_;
   std::vector<NodeId> untried_;  // The last one is next.

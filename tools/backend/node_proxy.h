@@ -2,7 +2,7 @@
 //
 // A node with quorum is preferred, because the others may have an outdated view. If the node dies,
 // freezes or has no leader, the request is repeated under the same Request-Id, so the cluster
-// performs it only once.
+// performs it only once. In lockstep, all pauses and time limits are in virtual time.
 #pragma once
 
 #include "node/http/server.h"
@@ -19,8 +19,9 @@ class NodeProxy {
         description_(std::move(description)),
         secret_(directory.secret()) {}
 
-  // Call it on the thread that runs `io`.
+  // Call these on the thread that runs `io`.
   void pass_on(const node::HttpRequest& request, const node::Respond& respond);
+  void forget_preferred_node() { preferred_ = kNoNode; }
 
  private:
   class Call;
@@ -29,7 +30,7 @@ class NodeProxy {
   const ClusterDirectory directory_;
   const ClusterDescription description_;
   const node::Secret secret_;
-  NodeId preferred_ = 1;  // This node had quorum last.
+  NodeId preferred_ = kNoNode;  // This node had quorum last.
 };
 
 }  // namespace failsim::cli

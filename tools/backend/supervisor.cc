@@ -464,6 +464,7 @@ int supervise(SupervisorOptions options) {
     std::optional<SupervisorOptions> next = supervisor.finish_reset();
     if (!next) return status;
     options = std::move(*next);
+    control.note_reset();
   }
 }
 

@@ -21,6 +21,7 @@
 #include "tools/backend/backend.h"
 #include "tools/backend/client/lockstep_protocol.h"
 #include "tools/backend/virtual/program_watch.h"
+#include "tools/backend/virtual/request_cost.h"
 #include "tools/backend/virtual/virtual_clock.h"
 
 namespace failsim::cli {
@@ -62,6 +63,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   void publish_time();
   void count_program_wait() { ++page_->waits; }
   ProgramWatch& programs() { return programs_; }
+  RequestCost& request_cost() { return request_cost_; }
 
   WaitId add(Wait wait);
   void cancel(WaitId wait) { waits_.extract(wait); }
@@ -108,6 +110,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   const std::shared_ptr<lockstep::Page> page_;
   const Time origin_;
   ProgramWatch programs_;
+  RequestCost request_cost_;
   std::map<WaitId, Wait> waits_;
   std::uint64_t last_id_ = 0;
   TurnId turn_ = kNoTurn;

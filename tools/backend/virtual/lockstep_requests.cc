@@ -20,21 +20,24 @@ class OpenRequest {
                       limit ? began_ + static_cast<Duration>(*limit) : kNever, [this] {
                         finish({408, ""});
                       });
-    if (!is_from_sweep_) clock.count_program_wait();
+    if (is_from_sweep_) return;
+    clock.count_program_wait();
+    cost_ = clock.request_cost().of_next(request.method + request.target + request.body, began_,
+                                         limit ? static_cast<Duration>(*limit) : kNever);
   }
   ~OpenRequest() { finish(node::no_response()); }
   OpenRequest(const OpenRequest&) = delete;
   OpenRequest& operator=(const OpenRequest&) = delete;
 
   void on_arrival(Lockstep& clock, std::function<void()> serve) const {
-    add_wait(clock, Lockstep::Kind::kStep, began_ + (is_from_sweep_ ? 0 : lockstep::kRequestCostNs),
-             std::move(serve));
+    add_wait(clock, Lockstep::Kind::kStep, began_ + cost_, std::move(serve));
   }
 
   void finish(node::HttpResponse response) {
     const std::shared_ptr<Lockstep> clock = lockstep_.lock();
     if (clock == nullptr || !respond_) return;
     clock->cancel(limit_);
+    if (!is_from_sweep_) clock->request_cost().note_response(clock->now());
     response.time_taken = std::to_string(clock->now() - began_);
     add_wait(*clock, Lockstep::Kind::kSleep, clock->now(),
              std::bind_front(std::exchange(respond_, nullptr), std::move(response)));
@@ -53,6 +56,7 @@ class OpenRequest {
   const std::shared_ptr<const node::Asker> client_;
   node::Respond respond_;
   Lockstep::WaitId limit_ = 0;
+  Duration cost_ = 0;
 };
 
 }  // namespace

@@ -159,7 +159,8 @@ bool ProgramWatch::are_all_blocked() {
     return std::ranges::none_of(
         watchers_, [this](const auto& one) { return can_run(one.second, one.second); });
   };
-  if (!are_watchers_blocked()) return false;
+  // These threads can wake a member, but their processor time is not measured.
+  if (!are_watchers_blocked() || !is_blocked(::getpid())) return false;
   for (const pid_t member : members_) {
     if (!is_blocked(member)) return false;
   }
