@@ -3,8 +3,11 @@
 
 #include <boost/algorithm/string/join.hpp>
 
+#include "cluster/fault/answer.h"
 #include "tests/e2e/sweep_fixture.h"
+#include "tools/analysis/sweep/driver/time_limit.h"
 #include "tools/analysis/sweep/driver/timed_faults.h"
+#include "tools/backend/virtual/request_cost.h"
 
 namespace failsim::test {
 namespace {
@@ -57,10 +60,43 @@ TEST_F(SingleRun, InjectsAFaultAtItsTime) {
            0);
   EXPECT_EQ(result_.at("output"), "0\n1\n0\n");
   EXPECT_EQ(result_.at("account").at("incidents").at(0).at("cause").at("kind"), "fault");
+  EXPECT_EQ(result_.at("healed_faults"), json::array());
+  EXPECT_EQ(result_.at("account").at("all_clear"), true);
   run_once(fault, "sleep 29", 3);
   EXPECT_EQ(result_.at("check"), "missed");
   for (const char* bad : {"'kil node-2'", "'kill node-2 at=noon'", "1:refused --fault 2:refused"})
     run_once(std::string("--fault ") + bad, "true", 64);
+}
+
+TEST_F(SingleRun, ReportsTheClusterAsTheProgramLeftIt) {
+  const std::string fault = "--fault 'kill node-2,node-3 at=1s for=5h'";
+  const std::string text = run_once(fault, "sleep 20", 0);
+  for (const std::string& report : {text, report_file("report.html")}) {
+    EXPECT_PRED2(includes_text, report, "when the program ended. The cluster has no quorum.");
+    EXPECT_PRED2(includes_text, report, "failsim healed `kill node-2,node-3 for=5h`");
+    EXPECT_FALSE(includes_text(report, "Nothing is wrong")) << report;
+  }
+  run_once(fault + " -o json", "sleep 20", 0);
+  EXPECT_EQ(result_.at("healed_faults"), json::array{"kill node-2,node-3 for=5h"});
+  EXPECT_EQ(result_.at("account").at("condition"), "no-quorum");
+  EXPECT_EQ(result_.at("account_after_healing").at("condition"), "running");
+
+  run_once("-o json --fault 1:quorum-lost --for 1h", "failsim node pause node-2 || exit 9", 9);
+  EXPECT_EQ(result_.at("healed_faults"), json::array{"quorum-lost"});
+  EXPECT_EQ(result_.at("account").at("condition"), "no-quorum");
+}
+
+TEST_F(SingleRun, NamesEveryFaultThatNeverStruckEvenAfterHarm) {
+  EXPECT_PRED2(includes_text,
+               run_once("--fault 'kill node-1 at=1h' --fault 'kill node-3 at=2h'",
+                        "failsim node kill node-2", 1),
+               "WARNING  the fault `kill node-1` was not injected: the program had already ended; "
+               "the fault `kill node-3` was not injected");
+  const std::string failpoint = "-o json --fault 'failpoint " + std::string(fault::kFailPoint) +
+                                " terms=return(" + std::string(fault::kFailWord) + ")'";
+  run_once(failpoint, "true", 3);
+  EXPECT_EQ(result_.at("check"), "missed");
+  run_once(failpoint, "! failsim migrate web", 0);
 }
 
 TEST_F(SingleRun, TakesTheCaseOfASweep) {
@@ -77,6 +113,36 @@ TEST_F(SingleRun, WatchesSkippedTimeWithoutChangingTheRun) {
   run_once("--set RebootTime=5000 -o json --always 'count(node(*).running) == 3'", script, 1);
   EXPECT_EQ(result_.at("check"), "always count(node(*).running) == 3");
   EXPECT_EQ(report_file("run-1.requests.json"), unwatched);
+}
+
+TEST(RequestCost, GrowsOnlyWhileAProgramRepeatsItselfWithoutAPause) {
+  cli::RequestCost cost;
+  Time now = 0;
+  const auto send = [&](const std::string& request, Duration time_limit = kNever) {
+    const Duration taken = cost.of_next(request, now, time_limit);
+    cost.note_response(now += taken);
+    return taken / kMillisecond;
+  };
+  const auto poll_for_an_hour = [&] {
+    int requests = 0;
+    const Time end = now + 3600 * kSecond;
+    while (now < end) send(++requests % 2 == 0 ? "a" : "b");
+    return requests;
+  };
+  EXPECT_LT(poll_for_an_hour(), 16'000);
+  EXPECT_EQ(send("a"), 250);
+  EXPECT_EQ(send("a", 200 * kMillisecond), 50);
+  EXPECT_EQ(send("c"), 10);
+  poll_for_an_hour();
+  now += kMillisecond;
+  EXPECT_EQ(send("a"), 10);
+}
+
+TEST(RealTimeLimit, SparesAPatientProgramOnASlowMachine) {
+  using namespace std::chrono_literals;
+  EXPECT_TRUE(cli::sweep::keeps_pace(14min, 90s, 75min));
+  EXPECT_FALSE(cli::sweep::keeps_pace(90s, 90s, 75min));
+  EXPECT_FALSE(cli::sweep::keeps_pace(74min, 15min, 75min));
 }
 
 TEST(TimedFault, HasItsStartTimeAnywhereAfterItsKind) {

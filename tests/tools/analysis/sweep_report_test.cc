@@ -160,6 +160,40 @@ TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
             "WARNING  the script goes on after an error: No such user.");
 }
 
+TEST_F(SweepReport, WarnsOfErrorHandlingThatIsNotSimulatedAndCountsEveryRun) {
+  for (const char* missing : {"cmdlet A", "cmdlet B", "cmdlet C", "cmdlet D", "cmdlet E"}) {
+    run_.program.not_simulated = {missing};
+    add(Outcome::kGaveUp);
+  }
+  const std::string text = summary(finish());
+  EXPECT_PRED2(has, text, "WARNING  1 run used what failsim does not simulate: cmdlet A in pause");
+  EXPECT_PRED2(has, text, "2 more runs used what failsim does not simulate.");
+  EXPECT_PRED2(has, file("report.html"), "warning</span> 1 run used");
+}
+
+TEST_F(SweepReport, IncludesTheSecondCopyInTheFigures) {
+  run_.program.is_time_exact = true;
+  run_.other_copy.emplace().exit = 4;
+  run_.other_copy->real_duration = seconds(2);
+  const json::object row = add(Outcome::kDone);
+  EXPECT_EQ(row.at("second_run").at("exit"), 4);
+  EXPECT_EQ(row.at("real_ms"), 2000);
+  EXPECT_EQ(row.at("exact_time"), false);
+}
+
+TEST_F(SweepReport, SaysThatATimelineIsIncomplete) {
+  run_.timeline.push_back({0, 0, "read", "GET", 7});
+  run_.requests = 9;
+  add(Outcome::kDone);
+  EXPECT_PRED2(has, file("run-1.html"), "only 7 of the 9 requests");
+}
+
+TEST_F(SweepReport, WritesValidJsonForAnArgumentInAnotherEncoding) {
+  options_.script->arguments = {"B\xFCro"};
+  add(Outcome::kDone);
+  EXPECT_EQ(exit_code_of(merge_results({saved("1", finish())})), 0);
+}
+
 TEST_F(SweepReport, KeepsTextAsText) {
   const std::string odd = "<i>\"\x1b[31m\xff";
   run_.program.output = "\x1b[31m<i> red\xff";

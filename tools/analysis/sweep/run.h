@@ -4,9 +4,11 @@
 // All times are Unix times in nanoseconds on the clock of the run (run_clock.h).
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,6 +20,7 @@
 namespace failsim::cli::sweep {
 
 inline constexpr std::size_t kMostChanges = 1000;
+inline constexpr std::chrono::hours kLongWait{1};
 
 // A line of the timeline.
 struct Entry {
@@ -41,6 +44,9 @@ struct PerformedFault {
     kPausesNode,     // Somebody else paused the node before the start.
     kTakesWitness,
     kTakesMemory,
+    kFailsRoles,
+    kTakesVolumes,
+    kTakesNetwork,
     kInterrupts,  // The program was killed.
     kRunsTwice,   // Two copies of the program ran at once.
   };
@@ -52,6 +58,22 @@ struct PerformedFault {
   std::vector<std::uint64_t> ids = {};  // The cluster's faults with these IDs performed it.
   std::int64_t from_ns = 0;
   std::int64_t until_ns = 0;  // It was healed at this time, or never if this is 0.
+  // A fault that tests the program's patience reached its full length at this time, or never if 0.
+  std::int64_t expired_ns = 0;
+  bool has_struck_retry = false;
+
+  bool strikes_objects() const {
+    return effect == Effect::kFailsRoles || effect == Effect::kTakesVolumes ||
+           effect == Effect::kTakesNetwork;
+  }
+};
+
+// The program's own code kept repeating a request, or waited for its response.
+struct LongWait {
+  Request request;
+  std::int64_t from_ns = 0;
+  std::int64_t until_ns = 0;
+  bool is_for_response = false;
 };
 
 struct Problem {
@@ -69,7 +91,15 @@ struct Violation {
   std::int64_t time_ns = 0;
 };
 
+struct ReadKind {
+  std::string caller;   // This is the cmdlet or the command, if the client reports one.
+  std::string request;  // An example is "listObjects/vm".
+
+  auto operator<=>(const ReadKind&) const = default;
+};
+
 struct Run {
+  std::string noun = "command";  // Messages call the program a "command" or a "script".
   ProgramEnd program;
   std::optional<ProgramEnd> other_copy;  // It is set with --twice.
   std::int64_t began_ns = 0;
@@ -81,11 +111,17 @@ struct Run {
   // These requests have a name but no number: reads, and the local `failsim node kill|start|stop`.
   std::vector<Request> reads;
   std::vector<Request> power_actions;
+  std::set<ReadKind> read_kinds;  // The reads of PowerShell properties are left out.
   std::vector<Entry> timeline;
+  std::vector<LongWait> long_waits;
   std::vector<json::object> events;
 
   std::vector<PerformedFault> faults;
   std::string missed_fault;  // This says why a fault did not hit, and is usually empty.
+  // These faults were still active when the program ended, and were healed for the checks.
+  std::vector<std::string> healed_faults;
+  // This is collected before that, if the plan of the run asks for it.
+  std::shared_ptr<const incident::Evidence> evidence_at_exit;
 
   EndState start;  // This is the state of the snapshot, before any fault.
   // The rest is observed when the cluster has become idle.

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/replace.hpp>
 
 #include "cluster/base/unicode.h"
+#include "node/incident/phrases.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -69,21 +71,76 @@ std::string place_of_cause(const Request& request) {
          std::to_string(origin.line) + ", " + what;
 }
 
-}  // namespace
-
-incident::Account account_of_run(const Run& run) {
+incident::Account account_with_requests(const Run& run, const incident::Evidence& evidence) {
   // The times of an account include `time advance`.
   const std::int64_t advanced = run.start.cluster.cluster().passed_ns();
-  incident::Account account = incident::account_of(*run.evidence, run.began_ns + advanced);
+  incident::Account account = incident::account_of(evidence, run.began_ns + advanced);
   for (incident::Incident& incident : account.incidents) {
     std::string& text = incident.cause.text;
     const std::int64_t time_ns = incident.start_ns - advanced;
     if (time_ns < run.began_ns || text.find(kOperatorInAccount) == std::string::npos) continue;
     const Request* const request = request_behind(incident, time_ns, run);
     boost::replace_all(text, kOperatorInAccount, "The program");
-    if (request != nullptr) text += " [" + place_of_cause(*request) + "]";
+    if (request != nullptr) text += " [" + as_one_line(place_of_cause(*request)) + "]";
   }
   return account;
+}
+
+void withdraw_all_clear(incident::Account& account) {
+  // The all-clear is the last sentence of the headline.
+  if (account.is_all_clear) account.headline.erase(account.headline.rfind(". ") + 1);
+  account.is_all_clear = false;
+}
+
+// The account ends when the cluster is idle, which can be long after the program.
+void add_state_at_exit(const Run& run, incident::Account& account) {
+  if (!run.evidence_at_exit) return;
+  const incident::Account at_exit = account_with_requests(run, *run.evidence_at_exit);
+  if (at_exit.is_all_clear || at_exit.headline == account.headline) return;
+  account.headline = "When the program ended: " + at_exit.headline + " After another " +
+                     incident::span_text(account.now_ns - at_exit.now_ns) + ": " + account.headline;
+}
+
+bool adds_to_account(const incident::Incident& later, const incident::Account& before) {
+  return std::ranges::none_of(before.incidents, [&later](const incident::Incident& known) {
+    return known.start_ns == later.start_ns && known.cause.kind == later.cause.kind &&
+           known.affected.size() >= later.affected.size() && known.failed_jobs == later.failed_jobs;
+  });
+}
+
+}  // namespace
+
+incident::Account account_of_run(const Run& run) {
+  incident::Account account = account_with_requests(run, *run.evidence);
+  if (run.healed_faults.empty()) {
+    add_state_at_exit(run, account);
+  } else {
+    withdraw_all_clear(account);
+    account.headline = healing_sentence(run) + " Afterwards: " + account.headline;
+  }
+  return account;
+}
+
+std::optional<incident::Account> account_before_healing(const Run& run) {
+  if (run.healed_faults.empty() || !run.evidence_at_exit || !run.evidence) return std::nullopt;
+  incident::Account account = account_with_requests(run, *run.evidence_at_exit);
+  withdraw_all_clear(account);
+  return account;
+}
+
+incident::Account account_after_healing(const Run& run, const incident::Account& before) {
+  incident::Account account = account_of_run(run);
+  std::erase_if(account.incidents,
+                [&before](const incident::Incident& one) { return !adds_to_account(one, before); });
+  std::erase_if(account.notes, [&before](const std::string& note) {
+    return std::ranges::count(before.notes, note) != 0;
+  });
+  return account;
+}
+
+std::string healing_sentence(const Run& run) {
+  return "After the program had ended, failsim healed `" +
+         as_one_line(boost::join(run.healed_faults, "` and `")) + "` in order to check its work.";
 }
 
 }  // namespace failsim::cli::sweep

@@ -36,6 +36,15 @@ std::vector<json::object> events_of_run(const ClusterState& state, std::uint64_t
   return events;
 }
 
+std::shared_ptr<const incident::Evidence> evidence_now(const Client& client) {
+  return std::make_shared<incident::Evidence>(cluster_evidence(client.directory()));
+}
+
+// The other faults strike only the program or its requests.
+bool is_in_cluster(const PerformedFault& fault) {
+  return !fault.ids.empty() || fault.effect == PerformedFault::Effect::kHindersWork;
+}
+
 }  // namespace
 
 Runner::Runner(const Options& options, const ClusterDirectory& directory, const fs::path& folder)
@@ -66,6 +75,7 @@ void Runner::run_again(const RunPlan& plan, const Run& previous, Run& run) {
 
 void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
   run.start = *start_;
+  if (options_.script) run.noun = "script";
   const std::uint64_t since = newest_event();
   RunClock clock(client_.directory());
   std::stop_source kill;
@@ -99,10 +109,17 @@ void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
          "Leave `failsim up` and `failsim down` to the sweep.");
   }
 
+  timed_faults.cancel();
+  if (plan.collects_evidence_at_exit) run.evidence_at_exit = evidence_now(client_);
   timed_faults.finish(run);
   faults.finish();
+  for (const PerformedFault& fault : run.faults) {
+    if (is_in_cluster(fault) && fault.until_ns >= run.ended_ns)
+      run.healed_faults.push_back(fault.kind);
+  }
   if (run.faults.size() < plan.faults.size()) run.missed_fault = "the fault was never triggered";
   observe(run, since);
+  timed_faults.note_missed(run);
   if (invariants)
     run.violations = invariants->finish(run.end ? run.evidence->state.cluster().last_event() : 0);
   if (run.end && run.program.exit) {
@@ -138,7 +155,7 @@ std::string Runner::wait_until_idle() {
 
 void Runner::observe(Run& run, std::uint64_t since) {
   run.in_progress = wait_until_idle();
-  run.evidence = std::make_shared<incident::Evidence>(cluster_evidence(client_.directory()));
+  run.evidence = evidence_now(client_);
   run.events = events_of_run(run.evidence->state, since);
   observe_end_state(client_, run);
 }

@@ -24,6 +24,7 @@ struct RunPlan {
   // A stop kills the program. The run is then returned at once, without its end state.
   std::stop_token stop = {};
   std::function<void(std::string_view)> on_output = {};
+  bool collects_evidence_at_exit = false;
 };
 
 // One thread at a time may use it. Its methods throw a Failure if the cluster cannot be used.

@@ -26,22 +26,34 @@ bool is_name_of_case(const std::string& text) {
 int exit_code_of_run(const Trial& trial, const json::object& row) {
   if (trial.runs.empty()) return kExitOfInconclusiveRun;
   const ProgramEnd& end = trial.runs.back()->program;
-  if (end.exit.value_or(0) != 0) return *end.exit;
+  // Linux keeps only the low byte of an exit code.
+  if (end.exit.value_or(0) != 0) return *end.exit % 256 == 0 ? kExitFailed : *end.exit;
   if (end.stopped == StopReason::kTimeLimit) return kExitTimeout;
   if (row.at("verdict") == "fail") return kExitFailed;
   return row.at("verdict") == "pass" && end.exit ? 0 : kExitOfInconclusiveRun;
 }
 
 // The account of a rerun also covers the run before it.
-json::value account_of_trial(const Trial& trial) {
-  if (trial.runs.empty() || !trial.runs.back()->evidence) return nullptr;
+Run whole_run_of(const Trial& trial) {
   Run whole = *trial.runs.front();
   if (const Run* again = trial.runs.back(); trial.runs.size() > 1) {
     whole.evidence = again->evidence;
+    whole.evidence_at_exit = nullptr;
     std::ranges::copy(again->changes, std::back_inserter(whole.changes));
     std::ranges::copy(again->power_actions, std::back_inserter(whole.power_actions));
   }
-  return incident::to_json(account_of_run(whole));
+  return whole;
+}
+
+void add_accounts(Trial& trial) {
+  for (const char* key : {"account", "account_after_healing"}) trial.fields[key] = nullptr;
+  if (trial.runs.empty() || !trial.runs.back()->evidence) return;
+  const Run whole = whole_run_of(trial);
+  const std::optional<incident::Account> before = account_before_healing(whole);
+  trial.fields["account"] = incident::to_json(before ? *before : account_of_run(whole));
+  if (before)
+    trial.fields["account_after_healing"] =
+        incident::to_json(account_after_healing(whole, *before));
 }
 
 SingleRunEnd report_single_run(const Options& options, const std::vector<std::string>& faults,
@@ -55,11 +67,14 @@ SingleRunEnd report_single_run(const Options& options, const std::vector<std::st
   }
   Report report(options);
   std::string output;
-  for (const Run* run : trial.runs) output += printable(run->program.output);
+  for (const Run* run : trial.runs) {
+    output += printable(run->program.output);
+    if (run->other_copy) output += printable(run->other_copy->output);
+  }
   trial.fields = {
       {"output", output},
-      {"account", account_of_trial(trial)},
       {"request_log", save_request_log(report.folder(), 1, request_log_of(trial.runs)).string()}};
+  add_accounts(trial);
   const json::object row = report.finish_single_run(trial);
   return {row, exit_code_of_run(trial, row)};
 }
@@ -87,7 +102,7 @@ SingleRunEnd run_single(const Options& options, const std::vector<std::string>& 
     fail_usage("The case of a sweep cannot be combined with another --fault.",
                "Join two cases with a plus sign, as in 1:refused+2:refused.");
   }
-  RunPlan plan{.on_output = on_output};
+  RunPlan plan{.on_output = on_output, .collects_evidence_at_exit = true};
   for (const std::string& fault : faults)
     has_case ? check_case_name(fault) : plan.timed_faults.push_back(parse_timed_fault(fault));
   check_before_start(options);

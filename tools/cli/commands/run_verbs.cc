@@ -12,15 +12,19 @@ namespace failsim::cli {
 namespace {
 
 std::string duration_sentence(const json::object& run, const sweep::Options& options) {
-  const auto time = [&run](std::string_view key) {
-    return incident::span_text(run.at(key).to_number<Duration>() * kMillisecond);
+  const auto time = [](const json::value& milliseconds) {
+    return incident::span_text(milliseconds.to_number<Duration>() * kMillisecond);
   };
-  const json::value& exit = run.at("exit");
-  const std::string text = (options.script ? "The script " : "The command ") +
-                           (exit.is_null() ? "was stopped" : "exited with " + plain(exit)) +
-                           " after " + time("duration_ms");
+  const auto ending = [&time](const json::object& end) {
+    const json::value& exit = end.at("exit");
+    return (exit.is_null() ? "was stopped" : "exited with " + plain(exit)) + " after " +
+           time(end.at("duration_ms"));
+  };
+  std::string text = (options.script ? "The script " : "The command ") + ending(run);
+  if (const json::object* second = run.at("second_run").if_object())
+    text += ", and its second run " + ending(*second);
   return text + (options.is_virtual
-                     ? " of virtual time, which took " + time("real_ms") + " to simulate."
+                     ? " of virtual time, which took " + time(run.at("real_ms")) + " to simulate."
                      : ".");
 }
 
@@ -31,6 +35,8 @@ void print_single_run(Output& output, const json::object& run, const sweep::Opti
     output.line(duration_sentence(run, options));
     output.line(incident::account_text(*account, 0, SIZE_MAX));
   }
+  if (const json::object* account = run.at("account_after_healing").if_object())
+    output.line(incident::account_text(*account, 0, SIZE_MAX));
   for (const std::string& line : sweep::outcome_lines(run)) output.line(line);
   if (!run.at("prompt").as_string().empty()) output.message("Answer the prompt with --answer.");
   output.message("The report is " + sweep::text_at(run, "report") + ": open it in a browser.");

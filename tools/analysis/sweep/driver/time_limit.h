@@ -22,14 +22,18 @@ struct UsualDuration {
 
 struct TimeLimit {
   std::chrono::milliseconds on_cluster_clock{0};
-  // Virtual time hardly skips for a program that polls without a pause, or waits for something
-  // else.
+  // Virtual time hardly skips for a program that waits for something else. From this real time on,
+  // the run has to keep pace.
   std::optional<std::chrono::milliseconds> real = {};
 };
 
 // `added` is how long the faults of the run may delay a patient program.
 TimeLimit time_limit_of(const Options& options, const std::optional<UsualDuration>& usual,
                         std::chrono::milliseconds added);
+
+// Returns true if a run that has simulated so much will reach `limit` in bearable real time.
+bool keeps_pace(std::chrono::duration<double> simulated, std::chrono::duration<double> real,
+                std::chrono::duration<double> limit);
 
 // This sets the limit and the stop token of `start`.
 std::vector<ProgramEnd> run_within(const TimeLimit& limit, Program& program, RunClock& clock,

@@ -23,6 +23,13 @@ fault::Order timed_order(const Client& client, const TimedFault& fault) {
   return valid_in_fault_option(fault::parse_order(fault.line, client.directory().names()));
 }
 
+// The action of a failpoint names the nodes on which it has fired.
+bool is_unreached_failpoint(std::uint64_t id, const incident::Evidence& evidence) {
+  return std::ranges::any_of(evidence.actions, [id](const incident::Action& action) {
+    return action.fault == id && action.line.starts_with("failpoint ") && action.nodes.empty();
+  });
+}
+
 }  // namespace
 
 TimedFault parse_timed_fault(const std::string& text) {
@@ -75,13 +82,8 @@ void TimedFaults::cancel() {
 }
 
 void TimedFaults::finish(Run& run) {
-  cancel();
   for (const Planned& planned : planned_) {
-    if (planned.id == 0) {
-      run.missed_fault =
-          "the fault `" + planned.fault.line + "` was not injected: " + planned.obstacle;
-      continue;
-    }
+    if (planned.id == 0) continue;
     const auto later = std::ranges::upper_bound(run.timeline, planned.time_ns, {}, &Entry::time_ns);
     const std::uint64_t last_event =
         later == run.timeline.begin() ? 0 : std::prev(later)->last_event;
@@ -89,9 +91,19 @@ void TimedFaults::finish(Run& run) {
         later, {planned.time_ns, last_event, "fault", planned.fault.line, 1, {}, planned.time_ns});
     try {
       FaultInjector(client_, kTimedFaultInjector, 0).heal(planned.id);
+      run.healed_faults.push_back(planned.fault.line);
     } catch (const Failure& failure) {
       if (failure.exit != kExitNotFound) throw;  // A fault that has expired is not found.
     }
+  }
+}
+
+void TimedFaults::note_missed(Run& run) const {
+  for (const Planned& planned : planned_) {
+    if (planned.id != 0 && !is_unreached_failpoint(planned.id, *run.evidence)) continue;
+    if (!run.missed_fault.empty()) run.missed_fault += "; ";
+    run.missed_fault += "the fault `" + planned.fault.line + "` was " +
+                        (planned.id == 0 ? "not injected: " + planned.obstacle : "never triggered");
   }
 }
 

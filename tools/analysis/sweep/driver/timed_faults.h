@@ -30,8 +30,12 @@ class TimedFaults {
   TimedFaults(const TimedFaults&) = delete;
   TimedFaults& operator=(const TimedFaults&) = delete;
 
-  // Heals the faults that are still active, and adds all faults to the run.
+  // Call these in this order when the program has ended. After the first, no fault is injected.
+  void cancel();
+  // Heals the faults that are still active, and adds the injected faults to the run.
   void finish(Run& run);
+  // Adds the faults that never struck to the run, which must have its evidence.
+  void note_missed(Run& run) const;
 
  private:
   struct Planned {
@@ -43,7 +47,6 @@ class TimedFaults {
   };
 
   void inject(Planned& planned);
-  void cancel();
 
   Client client_;
   RunClock& clock_;

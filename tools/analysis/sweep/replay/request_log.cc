@@ -32,7 +32,8 @@ json::object request_log_of(const std::vector<const Run*>& runs) {
   json::array lines;
   for (const Run* run : runs) {
     const std::int64_t began_ns = runs.front()->began_ns;
-    is_exact = is_exact && run->program.is_time_exact;
+    is_exact = is_exact && run->program.is_time_exact &&
+               (!run->other_copy || run->other_copy->is_time_exact);
     std::multimap<std::size_t, std::string> names;
     for (const auto* requests : {&run->changes, &run->power_actions}) {
       for (const Request& request : *requests) names.emplace(request.position, request.name);

@@ -108,8 +108,11 @@ class MatrixPage {
     if (!output.empty())
       body += "<h2>The end of the baseline's output</h2>" + text_element("pre", "panel", output);
     body += outcome_tiles();
-    for (const std::string& note : wording::notes_of(result_))
-      body += text_element("p", "aside", note);
+    for (const std::string& note : wording::notes_of(result_)) {
+      body += note.starts_with(wording::kWarningLabel)
+                  ? card("warning", "warning", note.substr(wording::kWarningLabel.size()), "")
+                  : text_element("p", "aside", note);
+    }
     return body + warning_cards(result_.at("warnings").as_array());
   }
 

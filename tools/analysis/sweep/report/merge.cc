@@ -30,7 +30,9 @@ constexpr const char* kResultSchema = R"({
     "case": "", "when": "", "operation": "", "replay": "", "page": "", "verdict": "",
     "problems": [""], "?check": "", "+duration_ms": 0, "?outcome": "", "+at": "change",
     "+title": "", "+blamed": "", "+blamed_title": "", "+prompt": "", "+exact_time": false,
-    "+unfinished": [{"check": "", "text": ""}], "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
+    "+not_simulated": [""],
+    "+unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
+    "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";
 
 const json::value& result_schema() {

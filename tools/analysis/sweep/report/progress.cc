@@ -36,10 +36,14 @@ void SweepProgress::finished(const json::object& run, Clock::time_point now) {
   const std::lock_guard lock(mutex_);
   ++finished_;
   if (run.at("verdict") == "fail") ++failed_;
+  if (run.at("verdict") == "inconclusive") ++inconclusive_;
   const bool has_passed = run.at("verdict") == "pass";
   const std::string count = "[" + std::to_string(finished_) + "/" + std::to_string(planned_) + "] ";
   const std::string name = as_one_line(text_at(run, "case"));
-  const std::string state = std::to_string(failed_) + " failed" + time_left(now);
+  const std::string state =
+      std::to_string(failed_) + " failed" +
+      (inconclusive_ == 0 ? "" : ", " + std::to_string(inconclusive_) + " inconclusive") +
+      time_left(now);
   const bool is_news =
       !has_passed && causes_.size() < kFindingsShown && causes_.insert(finding_key(run)).second;
   // The lines of a log become rarer, but some CI servers stop a job that is silent for 10 minutes.

@@ -38,6 +38,7 @@ class SweepProgress {
   std::size_t planned_ = 0;
   std::size_t finished_ = 0;
   std::size_t failed_ = 0;
+  std::size_t inconclusive_ = 0;
   std::set<std::string> causes_;
 };
 

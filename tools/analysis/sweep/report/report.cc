@@ -1,6 +1,7 @@
 #include "tools/analysis/sweep/report/report.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include <boost/json/serialize.hpp>
@@ -13,6 +14,7 @@
 #include "tools/analysis/sweep/report/merge.h"
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/text.h"
+#include "tools/analysis/sweep/run_account.h"
 #include "tools/check/report/run_directory.h"
 
 namespace failsim::cli::sweep {
@@ -55,7 +57,7 @@ std::string reported_command(const Options& options) {
   std::string text = options.script ? shell_word(options.script->file.string()) : "";
   for (const std::string& word : options.script ? options.script->arguments : options.command)
     text += (text.empty() ? "" : " ") + shell_word(word);
-  return text;
+  return characters_in(text) ? text : as_lines(text);  // JSON must be valid UTF-8.
 }
 
 json::array last_output_lines(const std::string& output) {
@@ -93,20 +95,57 @@ std::vector<Problem> emulation_warnings(const ProgramEnd& end) {
   return warnings;
 }
 
+// The verdict is about the program, so a run can pass although a fault has left the cluster down.
+std::vector<Problem> single_run_warnings(const Trial& trial) {
+  if (trial.runs.empty()) return {};
+  const Run& run = *trial.runs.front();
+  std::vector<Problem> warnings = emulation_warnings(run.program);
+  if (!trial.doubt && !run.missed_fault.empty()) warnings.push_back({"missed", run.missed_fault});
+  if (const auto left = account_before_healing(run)) {
+    warnings.push_back(
+        {"active fault", "a fault was still active when the program ended. " + left->headline});
+  }
+  return warnings;
+}
+
+// The first run is followed by its second copy or its rerun.
+std::vector<const ProgramEnd*> program_ends_of(const Trial& trial) {
+  std::vector<const ProgramEnd*> ends;
+  for (const Run* run : trial.runs) {
+    ends.push_back(&run->program);
+    if (run->other_copy) ends.push_back(&*run->other_copy);
+  }
+  return ends;
+}
+
+json::object ending_json(const ProgramEnd& end) {
+  return {{"exit", end.exit ? json::value(*end.exit) : json::value()},
+          {"duration_ms", end.duration.count()}};
+}
+
 void add_program_fields(const Trial& trial, json::object& row) {
   std::chrono::milliseconds real{0};
-  bool is_exact = !trial.runs.empty();
-  std::string prompt;
+  json::array healed;
   for (const Run* run : trial.runs) {
-    real += run->program.real_duration;
-    is_exact = is_exact && run->program.is_time_exact;
-    if (prompt.empty()) prompt = run->program.prompt;
-    if (prompt.empty() && run->other_copy) prompt = run->other_copy->prompt;
+    real += run->other_copy ? std::max(run->program.real_duration, run->other_copy->real_duration)
+                            : run->program.real_duration;
+    for (const std::string& fault : run->healed_faults) healed.emplace_back(as_one_line(fault));
   }
-  const ProgramEnd* const end = trial.runs.empty() ? nullptr : &trial.runs.front()->program;
-  row["exit"] = end != nullptr && end->exit ? json::value(*end->exit) : json::value();
+  const std::vector<const ProgramEnd*> ends = program_ends_of(trial);
+  bool is_exact = !ends.empty();
+  std::string prompt;
+  std::set<std::string> not_simulated;
+  for (const ProgramEnd* end : ends) {
+    is_exact = is_exact && end->is_time_exact;
+    if (prompt.empty()) prompt = end->prompt;
+    not_simulated.insert(end->not_simulated.begin(), end->not_simulated.end());
+  }
+  const json::object first = ends.empty() ? ending_json({}) : ending_json(*ends.front());
+  row.insert(first.begin(), first.end());
+  row["second_run"] = ends.size() > 1 ? json::value(ending_json(*ends.back())) : json::value();
   row["prompt"] = as_one_line(prompt);
-  row["duration_ms"] = end == nullptr ? 0 : end->duration.count();
+  row["healed_faults"] = std::move(healed);
+  row["not_simulated"] = json::array(not_simulated.begin(), not_simulated.end());
   row["real_ms"] = real.count();
   row["overhead_ms"] = (std::max(trial.elapsed, real) - real).count();
   row["exact_time"] = is_exact;
@@ -219,7 +258,10 @@ std::string Report::write_output(const std::string& stem,
 
 void Report::write_evidence(const std::string& name, const Trial& trial, json::object& row) const {
   if (trial.runs.empty() || !trial.runs.back()->evidence) return;
-  row["evidence"] = write(name, encode_evidence(*trial.runs.back()->evidence));
+  incident::Evidence evidence = *trial.runs.back()->evidence;
+  if (const Run& first = *trial.runs.front(); !first.healed_faults.empty())
+    evidence.gaps.push_back(healing_sentence(first));
+  row["evidence"] = write(name, encode_evidence(evidence));
 }
 
 json::object Report::add_run(std::size_t number, const Trial& trial) {
@@ -273,9 +315,7 @@ json::object Report::finish_without_baseline(const std::vector<const Run*>& runs
 json::object Report::finish_single_run(const Trial& trial) {
   json::object row = row_of(trial);
   row["command"] = reported_command(options_);
-  row["warnings"] = trial.runs.empty()
-                        ? json::array()
-                        : problems_json(emulation_warnings(trial.runs.front()->program));
+  row["warnings"] = problems_json(single_run_warnings(trial));
   row["output_file"] = write_output("output", trial.runs);
   write_evidence(incident::kEvidenceFile, trial, row);
   const std::string page = write(kFirstPage, html::run_page(row, trial.runs, sources_, false));

@@ -6,6 +6,7 @@
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/analysis/sweep/report/run_view.h"
+#include "tools/analysis/sweep/run_account.h"
 
 namespace failsim::cli::sweep::html {
 namespace {
@@ -67,24 +68,44 @@ std::string incident_markup(const RunView& view, const incident::Incident& one) 
                  element("table", "log", steps) + text_element("p", "", summary), is_outage));
 }
 
-std::string account_section(const RunView& view, const std::string& which) {
+std::string account_markup(const RunView& view, const incident::Account& account) {
   constexpr std::size_t kIncidentsShown = 20;
-  if (!view.history) return "";
   std::vector<const incident::Incident*> shown;
-  shown.reserve(view.account.incidents.size());
-  for (const incident::Incident& one : view.account.incidents) shown.push_back(&one);
-  std::string headline = view.account.headline;
+  shown.reserve(account.incidents.size());
+  for (const incident::Incident& one : account.incidents) shown.push_back(&one);
+  std::string headline = account.headline;
   if (shown.size() > kIncidentsShown) {
     headline += " Only the " + std::to_string(kIncidentsShown) + " most serious entries are shown.";
     std::ranges::stable_sort(shown, std::greater(), &incident::Incident::impact);
     shown.resize(kIncidentsShown);
     std::ranges::stable_sort(shown, {}, &incident::Incident::start_ns);
   }
-  std::string body =
-      element("h2", "", "Outages and their causes" + which) + text_element("p", "", headline);
+  std::string body = text_element("p", "", headline);
   for (const incident::Incident* one : shown) body += incident_markup(view, *one);
-  for (const std::string& note : view.account.notes) body += text_element("p", "aside", note);
+  for (const std::string& note : account.notes) body += text_element("p", "aside", note);
   return body;
+}
+
+std::string account_section(const RunView& view, const std::string& which) {
+  if (!view.history) return "";
+  const std::string heading = element("h2", "", "Outages and their causes" + which);
+  const std::optional<incident::Account> before = account_before_healing(view.run);
+  if (!before) return heading + account_markup(view, view.account);
+  return heading + account_markup(view, *before) + element("h2", "", "After the program") +
+         account_markup(view, account_after_healing(view.run, *before));
+}
+
+std::string timeline_caveats(const Run& run) {
+  std::uint64_t recorded = 0;
+  for (const Entry& entry : run.timeline) {
+    if (entry.kind == "read" || entry.kind == "change") recorded += entry.repeats;
+  }
+  std::string text = run.healed_faults.empty() ? "" : healing_sentence(run) + " ";
+  if (recorded < run.requests) {
+    text += "This page shows only " + std::to_string(recorded) + " of the " +
+            std::to_string(run.requests) + " requests. The later reads are left out first.";
+  }
+  return text.empty() ? "" : text_element("p", "", text);
 }
 
 std::string run_sections(const std::vector<const Run*>& runs, const SourceLines& sources,
@@ -97,6 +118,7 @@ std::string run_sections(const std::vector<const Run*>& runs, const SourceLines&
     body += element("p", "aside",
                     "Long waits are drawn shorter. Changes are blue, reads are grey, and errors "
                     "are red. The program ended at the dashed line. Point at a bar for details.");
+    body += timeline_caveats(*run);
     body += output_section("Output" + which, run->program, run->began_ns);
     if (run->other_copy)
       body += output_section("Output of the second copy", *run->other_copy, run->began_ns);
@@ -111,10 +133,6 @@ std::string outcome_card(const json::object& row) {
   const json::array& problems = row.at("problems").as_array();
   std::vector<wording::Detail> details = wording::details_of(row);
   if (row.at("prompt") != "") details.push_back({"prompt", text_at(row, "prompt")});
-  if (const json::value* const warnings = row.if_contains("warnings")) {
-    for (const json::value& warning : warnings->as_array())
-      details.push_back({"warning", text_at(warning, "text")});
-  }
   std::vector<wording::Detail> more;
   for (std::size_t i = 1; i < problems.size(); ++i)
     more.push_back({"also", wording::brief_problem(problems[i])});
@@ -128,13 +146,24 @@ std::string outcome_card(const json::object& row) {
                                                        detail_list(more))));
 }
 
+// Only the row of a single run has warnings.
+std::string run_warning_cards(const json::object& row) {
+  std::string cards;
+  if (const json::value* const warnings = row.if_contains("warnings")) {
+    for (const json::value& warning : warnings->as_array())
+      cards += card("warning", "warning", text_at(warning, "text"), "");
+  }
+  return cards;
+}
+
 }  // namespace
 
 std::string run_page(const json::object& row, const std::vector<const Run*>& runs,
                      const SourceLines& sources, bool has_matrix) {
   const std::string title = text_at(row, has_matrix ? "case" : "command");
   return document(title, (has_matrix ? kLinkToMatrix : "") + text_element("h1", "", title) +
-                             outcome_card(row) + run_sections(runs, sources, row.at("origin")));
+                             outcome_card(row) + run_warning_cards(row) +
+                             run_sections(runs, sources, row.at("origin")));
 }
 
 std::string baseline_page(const std::string& error, const json::array& warnings,

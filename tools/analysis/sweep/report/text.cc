@@ -17,6 +17,10 @@ std::string indented_line(const std::string& text) {
   return "      " + as_one_line(text);
 }
 
+std::string warning_line(const std::string& text) {
+  return std::string(wording::kWarningLabel) + as_one_line(text);
+}
+
 // The replay line of an earlier release may contain a line break.
 std::string detail_text(const wording::Detail& detail) {
   return (detail.label.empty() ? "" : detail.label + ": ") + as_one_line(detail.text) +
@@ -66,7 +70,7 @@ void add_baseline_lines(const json::object& result, SummaryLines& lines) {
   for (const json::value& line : output) lines.push_back(indented_line(plain(line)));
   const json::array& warnings = result.at("warnings").as_array();
   for (std::size_t i = 0; i < std::min(warnings.size(), kWarningsShown); ++i) {
-    lines.push_back("WARNING  without any fault, " + as_one_line(text_at(warnings[i], "text")));
+    lines.push_back(warning_line("without any fault, " + text_at(warnings[i], "text")));
     add_detail_lines(wording::origin_details("look at", warnings[i].at("origin")), lines);
   }
   if (warnings.size() > kWarningsShown) {
@@ -139,7 +143,7 @@ std::vector<std::string> outcome_lines(const json::object& run) {
   if (left.size() > kProblemsShown)
     lines.back() += " (and " + std::to_string(left.size() - kProblemsShown) + " more)";
   for (const json::value& warning : run.at("warnings").as_array())
-    lines.push_back("WARNING  " + as_one_line(text_at(warning, "text")));
+    lines.push_back(warning_line(text_at(warning, "text")));
   return lines;
 }
 

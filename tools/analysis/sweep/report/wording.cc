@@ -26,13 +26,18 @@ class Tally {
     std::multimap<std::size_t, std::string, std::greater<>> sorted;
     for (const auto& [kind, runs] : kinds_) sorted.insert(runs);
     std::size_t shown = 0;
+    std::size_t others = 0;
     for (const auto& [count, text] : sorted) {
-      if (++shown > kKindsShown) return;
+      if (++shown > kKindsShown) {
+        others += count;
+        continue;
+      }
       sentences.push_back(counted(count, "run")
                               .append(predicate)
                               .append(count == 1 ? ": " : ", for example: ")
                               .append(text));
     }
+    if (others != 0) sentences.push_back(counted(others, "more run") + predicate + ".");
   }
 
  private:
@@ -70,7 +75,8 @@ std::string headline(const json::object& run) {
 
 std::string brief_problem(const json::value& problem) {
   const std::string text = plain(problem);
-  return text.substr(0, text.find(", and the command exited with 0"));
+  return text.substr(0, std::min(text.find(", and the command exited with 0"),
+                                 text.find(", and the script exited with 0")));
 }
 
 std::string place_text(const json::value& origin) {
@@ -151,27 +157,40 @@ std::string not_run_sentence(const json::object& result) {
 }
 
 std::vector<std::string> notes_of(const json::object& result) {
-  Tally not_retried;
+  std::map<const Caution*, Tally> cautions;
   Tally unfinished;
   Tally prompts;
+  Tally not_simulated;
   std::size_t inexact = 0;
   const json::array& runs = result.at("runs").as_array();
   for (const json::value& run : runs) {
     if (!run.at("outcome").is_null() && !run.at("exact_time").as_bool()) ++inexact;
+    std::string missing;
+    for (const json::value& what : run.at("not_simulated").as_array())
+      missing += (missing.empty() ? "" : ", ") + plain(what);
+    if (!missing.empty()) not_simulated.add(missing, missing + " in " + text_at(run, "case") + ".");
     if (run.at("verdict") != "pass") continue;
     const json::array& left = run.at("unfinished").as_array();
-    const auto* const clean_up = std::ranges::find_if(
-        left, [](const json::value& one) { return one.at("check") == kNotRetried; });
-    if (clean_up != left.end()) {
-      not_retried.add("", text_at(*clean_up, "text") + " after " + text_at(run, "case") + ".");
-    } else if (!left.empty()) {
-      unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");
+    std::set<const Caution*> warned;
+    for (const json::value& one : left) {
+      const Caution* caution = std::ranges::find(kCautions, text_at(one, "check"), &Caution::check);
+      if (caution == kCautions.end() || !warned.insert(caution).second) continue;
+      const std::string place = place_text(one.at("origin"));
+      const std::string name = text_at(run, "case");
+      const std::string group = place.empty() ? name.substr(name.rfind(':') + 1) : place;
+      cautions[caution].add(
+          caution->is_split ? group : "",
+          (place.empty() ? "" : place + ": ") + text_at(one, "text") + " in " + name + ".");
     }
+    if (warned.empty() && !left.empty())
+      unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");
     if (run.at("prompt") != "") prompts.add("", "\"" + text_at(run, "prompt") + "\"");
   }
   std::vector<std::string> notes;
-  not_retried.describe(" passed, but one failed request defeated a clean-up", notes);
-  if (!notes.empty()) notes.front().insert(0, "WARNING  ");
+  for (const auto& [caution, tally] : cautions)
+    tally.describe(" passed, but " + std::string(caution->clause), notes);
+  not_simulated.describe(" used what failsim does not simulate", notes);
+  for (std::string& warning : notes) warning.insert(0, kWarningLabel);
   unfinished.describe(" passed, but left work for the operator", notes);
   prompts.describe(" stopped at a prompt that no --answer matches", notes);
   if (result.at("backend") != "virtual" || runs.empty()) return notes;

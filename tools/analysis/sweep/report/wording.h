@@ -12,6 +12,8 @@
 
 namespace failsim::cli::sweep::wording {
 
+inline constexpr std::string_view kWarningLabel = "WARNING  ";
+
 struct Look {
   std::string_view name;
   std::string_view words;
@@ -59,6 +61,7 @@ std::string runs_sentence(const json::object& result);
 // Returns an empty text if no case was left out.
 std::string not_run_sentence(const json::object& result);
 // Returns sentences about the runs that passed but need an operator, and about virtual time.
+// The serious ones begin with kWarningLabel.
 std::vector<std::string> notes_of(const json::object& result);
 
 }  // namespace failsim::cli::sweep::wording
