@@ -44,7 +44,7 @@ class SweepChecks : public ClusterTest {
   // Returns the outcome of the case, and its first failed check.
   std::string outcome(const std::string& fault, const std::string& script,
                       const std::vector<std::string>& options = {}) {
-    cli::replace_file(base_ / "c.yaml", kCheckedCluster);
+    cli::replace_file(base_ / "c.yaml", cluster_file_);
     std::vector<std::string> words = split("fault sweep -o json --on virtual --only " + fault);
     words.insert(words.begin(), FAILSIM_PROGRAM);
     words.insert(words.end(), options.begin(), options.end());
@@ -70,6 +70,15 @@ class SweepChecks : public ClusterTest {
 
   const json::value& swept() const { return result_.at("runs").at(0); }
 
+  // Returns the outcome of the case, and the checks in its field `unfinished`.
+  std::string cautions(const std::string& fault, const std::string& script) {
+    std::string text = outcome(fault, script);
+    for (const json::value& one : swept().at("unfinished").as_array())
+      text += ", " + cli::plain(one.at("check"));
+    return text;
+  }
+
+  std::string cluster_file_ = kCheckedCluster;
   json::object result_;
 };
 using DeepSweepChecks = SweepChecks;
@@ -162,9 +171,89 @@ TEST_F(SweepChecks, FindTheGravestBugs) {
        "exit 1; }",
        "harm missing VM", "gave-up"},
       {"MonitorsTheWrongThing", "start/A:node-dead",
-       "date +%T; echo $$; f [vm#node] list --select name,state", "false-success unnoticed",
-       "done"},
+       "date +%T; echo $$; f vm list --select name,state; f node list --select name[#,state]",
+       "false-success unnoticed", "done"},
   });
+}
+
+TEST_F(SweepChecks, FindAMonitorThatMissesAFaultOfWhatItReads) {
+  cluster_file_ += "networks: [LAN, Cluster]\n";
+  const auto monitor = [](const std::string& type) { return "f " + type + " list [>/dev/null#]"; };
+  const std::string missed = "false-success unnoticed";
+  expect_found({{"VMs", "start:all-roles-failed", monitor("vm"), missed, "done"},
+                {"volumes", "start:all-volumes-offline", monitor("volume"), missed, "done"},
+                {"networks", "start:network-down", monitor("network"), missed, "done"}});
+}
+
+TEST_F(SweepChecks, KnowWhatAMonitorReadsThroughWmi) {
+  EXPECT_EQ(outcome("start:all-volumes-offline",
+                    "f object query 'SELECT Name FROM MSCluster_ClusterSharedVolume'"),
+            "false-success unnoticed");
+}
+
+TEST_F(SweepChecks, OnlyWarnOfWhatAMonitorNeedNotWatch) {
+  const std::string web = "f vm list --select name,state | grep web";
+  EXPECT_EQ(cautions("start/B:node-dead", web), "done, not watched");
+  EXPECT_EQ(cautions("start/C:role-failed", web), "done, not watched");
+  EXPECT_EQ(cautions("start/B:role-failed", web), "done");
+  EXPECT_EQ(outcome("start/B:node-dead", "f status >/dev/null 2>&1 || true; " + web),
+            "false-success unnoticed");
+}
+
+TEST_F(SweepChecks, RequireEveryMonitorToShowThatItCannotRead) {
+  const std::string silent = "f vm list 2>/dev/null | grep Failed || echo OK";
+  EXPECT_EQ(outcome("start:quorum-lost", silent), "false-success unnoticed");
+  EXPECT_EQ(outcome("failsim-vm-list:read-fails", silent), "false-success unnoticed");
+  EXPECT_EQ(cautions("failsim-vm-list:read-fails", "f vm list | grep Failed || echo OK"),
+            "done, still healthy");
+}
+
+TEST_F(SweepChecks, WarnOfASecondNodeOutOfService) {
+  const std::string script = "f node drain B; f node resume B";
+  EXPECT_EQ(cautions("start/A:node-paused", script), "done, second node");
+  EXPECT_EQ(swept().at("unfinished").at(0).at("text"),
+            "B was paused while somebody else had paused A");
+  EXPECT_EQ(cautions("start/B:node-paused", "f node drain B"), "done");
+}
+
+TEST_F(SweepChecks, DoNotLetSomebodyElsesPauseExcuseTheProgram) {
+  const std::string up = "is 'count(node(*).state != Up) == 0'";
+  expect_found({
+      {"ResumesAfterItsPrecheck", "start/B:node-paused",
+       "[#" + up + ";] trap 'f node resume B' EXIT; " + up + "; f node drain B", "harm resumed",
+       "gave-up"},
+      {"SkipsItsOwnDrain", "start/C:node-paused",
+       up + " || exit [0#1]; f node drain B; f node resume B", "false-success never drained",
+       "gave-up"},
+  });
+  EXPECT_EQ(outcome("start/A:node-paused", up + " || { f node kill A; exit 1; }; f group create g"),
+            "harm node");
+}
+
+TEST_F(SweepChecks, RequireASecondRunToServeTheHealedNode) {
+  expect_found(
+      {{"TrustsItsMarker",
+        "start/A:node-dead",
+        "f group create begun || [exit 0#true]; healthy; f property set node/A HotFixes KB1",
+        "false-success rerun missing HotFix",
+        "done",
+        {"--rerun"}}});
+  EXPECT_EQ(
+      outcome("start/A:node-dead", "f group create begun || exit 0; healthy; cycle A", {"--rerun"}),
+      "done");
+}
+
+TEST_F(SweepChecks, DoNotHoldAHealedFaultAgainstASecondRun) {
+  EXPECT_EQ(outcome("start/B:node-paused",
+                    "is 'node(B).state == Up'; f node drain B; f node resume B", {"--rerun"}),
+            "done");
+  EXPECT_EQ(
+      outcome("start:witness-lost",
+              "is 'resource(\"File Share Witness\").state == Online'; f node drain B; cycle B; f "
+              "node resume B",
+              {"--rerun", "--setup", "failsim node evict A && failsim quorum set --witness share"}),
+      "done")
+      << result_;
 }
 
 TEST_F(DeepSweepChecks, FindBugsInDrainsAndPatches) {

@@ -5,20 +5,26 @@ add_library(sweep STATIC
   faults/cases.cc
   faults/interceptor.cc
   faults/kinds.cc
+  faults/monitor_faults.cc
+  faults/monitor_scope.cc
   faults/node_faults.cc
   faults/opportunity.cc
   faults/recorder.cc
   faults/request.cc
   faults/request_faults.cc
   faults/run_faults.cc
+  faults/wait_tracker.cc
   faults/work_faults.cc
   judge/baseline.cc
+  judge/deadlines.cc
   judge/differences.cc
   judge/disruptions.cc
   judge/end_checks.cc
   judge/end_state.cc
+  judge/foreign_absence.cc
   judge/judgement.cc
   judge/milestones.cc
+  judge/monitor_checks.cc
   judge/output_pattern.cc
   judge/run_history.cc
   judge/topic.cc

@@ -59,6 +59,8 @@ class ActiveFault {
   virtual bool strikes(const Request& request) const;
   // It is called for the first attempt of such a request, or before the program for its start.
   virtual Reply before_serving(const Request& /*request*/) { return {}; }
+  // It is called for each further attempt under the same Request-Id.
+  virtual Reply before_serving_again(const Request& /*request*/) { return {}; }
   // It is called for each attempt of such a request until the fault has hit.
   virtual Reply before_responding(const Request& /*request*/) { return {}; }
   virtual void before_other_action(const Request& /*request*/) {}
@@ -77,6 +79,10 @@ class ActiveFault {
   void heal_all();
   // Records in the run that the fault has hit. It began with its first injection, or else now.
   void hit(std::vector<std::string> nodes = {});
+  // Returns the record of a fault that has hit.
+  PerformedFault& record() const { return context_.run.faults[performed_.value()]; }
+  // Records that the fault has lasted for its whole length (judge/deadlines.h).
+  void expire() const { record().expired_ns = context_.clock.now().count(); }
   void note(const std::string& text) const;
   void after(std::chrono::nanoseconds delay, std::function<void()> callback) const;
   // Calls `is_done` whenever the cluster may have changed, until it returns true.
@@ -97,6 +103,10 @@ class ActiveFault {
   std::optional<std::size_t> performed_;  // This is the index in Run::faults.
 };
 
+// Calls `ask`, and returns false if the cluster has no quorum to answer it.
+bool is_served(const std::function<void()>& ask);
+// Returns true if work such as a drain or a move is in progress. That needs quorum.
+bool has_open_task(Client& client);
 // Does nothing if the fault has ended.
 void heal_cluster_fault(Client& client, std::uint64_t id);
 // Returns when the computer has ended its boot or shutdown, or is stuck in it. If it is on, it then
@@ -106,12 +116,15 @@ void wait_until_booted(Client& client, const std::string& node);
 // The table of kinds names these functions.
 using MakeFault = std::unique_ptr<ActiveFault>(FaultContext& context, const Step& step);
 // They are in request_faults.cc.
-MakeFault refuse_request, fail_read, lose_answer, delay_answer, interrupt_program, note_second_copy;
+MakeFault refuse_request, keep_refusing, fail_read, lose_answer, delay_answer, withhold_answer,
+    interrupt_program, note_second_copy;
 // They are in work_faults.cc.
 MakeFault fail_migrations, cancel_first_migration, slow_migrations, stall_migrations, slow_repairs;
 // They are in node_faults.cc.
-MakeFault kill_before, kill_silently, kill_during, kill_quorum, begin_with_dead_node,
+MakeFault kill_before, kill_silently, kill_during, kill_after, kill_quorum, begin_with_dead_node,
     begin_without_witness, delay_boot, delay_service, prevent_return;
+// They are in monitor_faults.cc.
+MakeFault begin_with_failed_roles, begin_with_offline_volumes, begin_with_network_down;
 // They are in capacity_faults.cc.
 MakeFault begin_with_paused_node, begin_with_little_memory;
 

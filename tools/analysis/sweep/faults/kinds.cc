@@ -5,6 +5,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/faults/active_fault.h"
+#include "tools/analysis/sweep/faults/monitor_scope.h"
 #include "tools/analysis/sweep/faults/opportunity.h"
 
 namespace failsim::cli::sweep {
@@ -29,6 +30,24 @@ bool at_action(const Opportunity& at, NodeName) {
 bool at_read(const Opportunity& at, NodeName) {
   const bool is_of_property = at.request.origin.line != 0 && at.request.origin.cmdlet.empty();
   return at.request.is_read && (!is_of_property || at.run->program.is_time_exact);
+}
+
+bool at_repeatable_action(const Opportunity& at, NodeName node) {
+  const Run& run = *at.run;
+  return at_action(at, node) && run.program.is_time_exact &&
+         std::max(run.changes.size(), run.power_actions.size()) + kMostRetriedActions <
+             kMostChanges;
+}
+
+// The timeouts of cmdlets and of failsim's commands are not the program's. One request stands for
+// all that have its operation.
+bool at_direct_request(const Opportunity& at, NodeName) {
+  if (!at.request.is_direct || !at.run->program.is_time_exact || at.is_in_monitor()) return false;
+  const std::vector<Request>& all = at.request.is_read ? at.run->reads : at.run->changes;
+  const auto first = std::ranges::find_if(all, [&at](const Request& one) {
+    return one.is_direct && one.operation == at.request.operation;
+  });
+  return first != all.end() && first->name == at.request.name;
 }
 
 bool at_migration(const Opportunity& at, NodeName) {
@@ -100,6 +119,13 @@ bool if_spare_vote(const Opportunity& at, NodeName node) {
          (at.is_in_monitor() || nodes_up(at) > (has_witness(at) ? 1 : 2));
 }
 
+// Only exact time ensures that the death precedes the program's next check.
+bool if_spare_peer(const Opportunity& at, NodeName node) {
+  const std::ptrdiff_t running =
+      std::ssize(at.run->start.nodes) - std::ssize(at.request.stopped_after);
+  return !node.empty() && at.run->program.is_time_exact && running > (has_witness(at) ? 1 : 2);
+}
+
 bool if_spare_node(const Opportunity& at, NodeName node) {
   return at.is_start() && !node.empty() && (at.is_in_monitor() || nodes_up(at) > 1);
 }
@@ -119,24 +145,46 @@ bool if_memory_needed(const Opportunity& at, NodeName node) {
          });
 }
 
+template <ClusterParts kPart>
+bool if_monitored(const Opportunity& at, NodeName) {
+  return is_cluster_start(at) && at.is_in_monitor() &&
+         (monitor_scope_of(*at.run).visible & kPart) != 0;
+}
+
+template <ClusterParts kPart, auto kOnline>
+bool if_one_monitored(const Opportunity& at, NodeName node) {
+  return at.is_start() && !node.empty() && at.is_in_monitor() &&
+         (monitor_scope_of(*at.run).visible & kPart) != 0 &&
+         kOnline(at.run->start, "").size() > 1 && !kOnline(at.run->start, node).empty();
+}
+
 // ---- The kinds ----------------------------------------------------------------------------------
 
 constexpr auto kSource = &Opportunity::source;
 constexpr auto kTarget = &Opportunity::target;
 constexpr auto kLeader = &Opportunity::leader;
+constexpr auto kPeer = &Opportunity::peer;
 
 // Ten minutes are more than a typical fixed sleep, and less than a sensible timeout.
 constexpr FaultLength kAWhile = {3s, 10min};
 constexpr FaultLength kBriefly = {3s, 1min};
 constexpr FaultLength kUntilNoticed = {30s, 10min};
-constexpr FaultLength kTooLong = {10s, 1h};
+// A program whose deadline is an hour gives up before these end.
+constexpr FaultLength kAlwaysTooLong = {kLongWait + 5min, kLongWait + 5min};
+constexpr FaultLength kTooLong = {10s, kAlwaysTooLong.usual};
 
 constexpr SweepFault kTable[] = {
     {"migration-fails", "the live migration of {vm} fails during {request}", kHindersWork,
      at_migration, nullptr, fail_migrations},
-    {"refused", "{request} is refused", kFailsRequest, at_action, nullptr, refuse_request},
+    {kRefusedKind, "{request} is refused", kFailsRequest, at_action, nullptr, refuse_request},
     {"node-dead", "{node} is dead from the start", kKillsNodes, if_spare_vote, kSource,
      begin_with_dead_node},
+    {"all-roles-failed", "all VMs and other roles have failed before the start", kFailsRoles,
+     if_monitored<kRolePart>, nullptr, begin_with_failed_roles},
+    {"all-volumes-offline", "all volumes are offline from the start", kTakesVolumes,
+     if_monitored<kVolumePart>, nullptr, begin_with_offline_volumes},
+    {"network-down", "a network is down from the start", kTakesNetwork, if_monitored<kNetworkPart>,
+     nullptr, begin_with_network_down},
     {"node-returns-late", "{node} returns late after {request}", kKeepsNodeDown, at_boot, kSource,
      delay_boot, kAWhile},
     {"migration-slow", "the live migration of {vm} is slow during {request}", kHindersWork,
@@ -146,6 +194,8 @@ constexpr SweepFault kTable[] = {
      slow_repairs, kAWhile},
     {"target-dies-during", "the target {node} dies during {request}", kKillsNodes,
      if_running_during, kTarget, kill_during, kAWhile},
+    {"peer-dies-after", "the peer {node} dies after {request}", kKillsNodes, if_spare_peer, kPeer,
+     kill_after, kAWhile},
     {"node-never-returns", "{node} never returns after {request}", kKeepsNodeDown,
      at_dispensable_return, kSource, prevent_return},
     {"answer-lost", "{request} is performed but its answer is lost", kHidesAnswer, at_change,
@@ -158,6 +208,10 @@ constexpr SweepFault kTable[] = {
      begin_with_paused_node},
     {"witness-lost", "the witness is lost from the start", kTakesWitness, if_witness, nullptr,
      begin_without_witness},
+    {"role-failed", "a VM or another role on {node} has failed before the start", kFailsRoles,
+     if_one_monitored<kRolePart, online_roles>, kSource, begin_with_failed_roles},
+    {"volume-offline", "a volume of {node} is offline from the start", kTakesVolumes,
+     if_one_monitored<kVolumePart, online_volumes>, kSource, begin_with_offline_volumes},
     {"node-joins-late", "the Cluster service of {node} starts late after {request}", kKeepsNodeDown,
      at_boot, kSource, delay_service, kAWhile},
     {"low-memory", "the nodes have little free memory from the start", kTakesMemory,
@@ -182,6 +236,10 @@ constexpr SweepFault kTable[] = {
      if_running_during, kLeader, kill_during, kAWhile},
     {"answer-slow", "the answer to {request} is slow", kHidesAnswer, at_change, nullptr,
      delay_answer, kBriefly},
+    {"answer-stuck", "the answer to {request} is stuck", kHidesAnswer, at_direct_request, nullptr,
+     withhold_answer, kAlwaysTooLong},
+    {kRefusedAgainKind, "{request} and its retries are refused", kFailsRequest,
+     at_repeatable_action, nullptr, keep_refusing, kAlwaysTooLong},
 };
 
 }  // namespace
@@ -213,7 +271,10 @@ bool is_selected(const SweepFault& fault, const Options& options) {
   if (std::ranges::count(options.kinds, fault.name) != 0) return true;
   if (fault.name == kInterruptKind) return options.interrupts;
   if (fault.name == kTwiceKind) return options.runs_twice;
-  return options.kinds.empty();
+  const std::chrono::milliseconds length =
+      options.is_fault_duration_given ? options.fault_duration : fault.length.usual;
+  const bool has_time = length >= kLongWait && (!options.timeout || *options.timeout >= 2 * length);
+  return options.kinds.empty() && (has_time || !fault.is_always_long());
 }
 
 }  // namespace failsim::cli::sweep

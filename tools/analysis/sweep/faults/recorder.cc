@@ -40,6 +40,7 @@ RequestRecorder::Ticket RequestRecorder::arrived(Request& request) {
        request.origin);
   if (request.is_action()) record_action(request, ticket);
   if (request.is_read) record_read(request, ticket);
+  waits_.follow(request);
   if (sends_own_requests(request))
     open_commands_[ticket.serial] = {request.is_action(), request.origin,
                                      request.is_power_action ? request.process : ""};
@@ -75,6 +76,10 @@ void RequestRecorder::record_action(Request& request, Ticket& ticket) {
 }
 
 void RequestRecorder::record_read(Request& request, Ticket& ticket) {
+  const Origin& origin = request.origin;
+  const bool is_of_property = origin.line != 0 && origin.cmdlet.empty();
+  if (!is_of_property && run_.read_kinds.size() < kMostKeptReads)
+    run_.read_kinds.insert({origin.cmdlet.empty() ? request.command : origin.cmdlet, request.name});
   name_read(request);
   request.name += occurrence_suffix(actions_ + 1);
   if (!last_step_.empty()) request.title += " (after " + last_step_ + ")";

@@ -21,7 +21,7 @@ BOOST_DESCRIBE_STRUCT(Role, (), (state, owner))
 BOOST_DESCRIBE_STRUCT(Baseline, (),
                       (is_monitor, warnings, changes, disruptions, most_nodes_away, milestones,
                        nodes, roles, placed_roles, evacuated_roles, differences,
-                       unstable_differences, counted_kinds, complaints, output))
+                       unstable_differences, counted_kinds, complaints, output, watched))
 
 namespace checks {
 
@@ -66,7 +66,8 @@ void require_same_changes(const Run& first, const Run& second) {
                                         std::back_inserter(only_once));
   if (only_once.empty()) return;
   fail(Code::kInvalidState,
-       "The command asks for something else each time: only one of two runs without faults sent " +
+       "The " + first.noun +
+           " asks for something else each time: only one of two runs without faults sent " +
            only_once.front() + ".",
        "Use fixed names and choices, and keep no state between runs.");
 }
@@ -169,34 +170,36 @@ void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
 void check_baseline(const Run& run) {
   const std::string even = "Even without a fault, ";
   if (run.program.stopped == StopReason::kTimeLimit) {
-    fail(Code::kTimeout, even + "the command " + ending_text(run.program) + ".",
+    fail(Code::kTimeout, even + "the " + run.noun + " " + ending_text(run.program) + ".",
          "If it needs more time, raise --timeout.");
   }
   // A script may end by restarting its own computer.
   if (!run.program.exit && run.program.stopped != StopReason::kComputerOff) {
-    fail(Code::kInvalidState, even + "the command " + ending_text(run.program) + ".",
+    fail(Code::kInvalidState, even + "the " + run.noun + " " + ending_text(run.program) + ".",
          run.program.stopped == StopReason::kPrompt ? "Give the answer with --answer." : "");
   }
   if (run.program.exit.value_or(0) != 0) {
     const std::string last = last_line_of(run.program.output);
     fail(Code::kInvalidState,
-         even + "the command exits with " + std::to_string(*run.program.exit) +
+         even + "the " + run.noun + " exits with " + std::to_string(*run.program.exit) +
              (last.empty() ? "." : ": " + last),
          "");
   }
   if (run.requests == 0) {
-    fail(Code::kInvalidState, "The command never sent a request to the cluster.",
-         "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
-         "--winrm.");
+    fail(Code::kInvalidState, "The " + run.noun + " never sent a request to the cluster.",
+         run.noun == "script"
+             ? "If it only defines a function, sweep a script that calls it."
+             : "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
+               "--winrm.");
   }
   if (run.changes.size() > kMostChanges) {
     fail(Code::kInvalidState,
-         "The command asks for more than " + std::to_string(kMostChanges) + " changes.",
+         "The " + run.noun + " asks for more than " + std::to_string(kMostChanges) + " changes.",
          "Sweep it on a smaller cluster.");
   }
   if (!run.end || !run.in_progress.empty()) {
     fail(Code::kInvalidState,
-         even + "the cluster does not become idle after the command: " +
+         even + "the cluster does not become idle after the " + run.noun + ": " +
              (run.end ? run.in_progress : "it has no quorum") + ".",
          run.end ? "If it needs more time, raise --time-limit." : "");
   }
@@ -213,8 +216,10 @@ Baseline baseline_of(const Run& first, const Run& second) {
   Baseline baseline;
   for (const checks::Sent& sent : one.sent) baseline.changes.push_back(sent.intent);
   baseline.is_monitor = baseline.changes.empty();
-  if (baseline.is_monitor)
+  if (baseline.is_monitor) {
     baseline.output = checks::output_pattern(first.program.output, second.program.output);
+    baseline.watched = monitor_scope_of(first).watched;
+  }
   checks::learn_conduct(one, baseline);
   checks::learn_conduct(other, baseline);
   checks::learn_milestones(one, other, baseline);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/analysis/sweep/faults/monitor_scope.h"
 #include "tools/analysis/sweep/judge/differences.h"
 #include "tools/analysis/sweep/judge/milestones.h"
 #include "tools/analysis/sweep/judge/output_pattern.h"
@@ -33,6 +34,7 @@ struct Baseline {
 
   std::set<std::string> complaints;  // These lines of the output are normal.
   checks::OutputPattern output;      // Only a monitor has it.
+  ClusterParts watched = 0;          // A monitor must show the faults of these parts.
 };
 
 // Throws a Failure unless this run without faults can serve as a baseline.

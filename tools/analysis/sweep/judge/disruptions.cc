@@ -26,7 +26,7 @@ class DisruptionSearch {
     }
     check_maintenance();
     for (const OwnStop& stop : history_.stops) {
-      if (!history_.lost_nodes.empty() || has_lost_witness()) check_majority(stop);
+      if (!history_.lost_nodes.empty() || lacks_witness(stop.suspect->start)) check_majority(stop);
     }
     for (const incident::Record* event : history_.events) {
       if (is(*event, "vm-state") && field(*event, "from") == "Running") check_vm_stop(*event);
@@ -39,6 +39,7 @@ class DisruptionSearch {
 
   void add(const Sent* sent, std::int64_t time, Disruption one) {
     if (time < history_.run.began_ns || history_.was_surprised(sent, time)) return;
+    if (sent == nullptr && history_.has_object_fault()) return;
     if (history_.last_accepted({"stopCluster"}, time) != nullptr) one.nature = kIntended;
     one.problem = problem_at(sent, one.problem.check, one.problem.text);
     found_.push_back(std::move(one));
@@ -68,14 +69,20 @@ class DisruptionSearch {
         if (cause != stop.suspect) away.push_back(cluster_.state().names().node(node));
       }
     }
-    std::string text = "the cluster lost quorum, because the command stopped " + stop.node;
+    std::string text =
+        "the cluster lost quorum, because the " + history_.run.noun + " stopped " + stop.node;
     if (!away.empty())
       text +=
           " while " + incident::first_few(away) + (away.size() == 1 ? " was" : " were") + " down";
     add(stop.sent, cluster_.plain_time(time), {{"quorum", text}, kDamage, "quorum"});
   }
 
-  bool has_lost_witness() const { return history_.has_fault(FaultEffect::kTakesWitness); }
+  bool lacks_witness(std::int64_t time) const {
+    return std::ranges::any_of(history_.run.faults, [time](const PerformedFault& fault) {
+      return fault.effect == FaultEffect::kTakesWitness &&
+             (fault.until_ns == 0 || time < fault.until_ns);
+    });
+  }
 
   // Dynamic quorum may let a minority of the voters go on, but only if it has the remaining votes.
   void check_majority(const OwnStop& stop) {
@@ -90,11 +97,11 @@ class DisruptionSearch {
     }
     const std::size_t nodes = history_.run.start.nodes.size();
     // The witness votes only beside an even number of nodes.
-    if (has_lost_witness() && nodes % 2 == 0) down.insert("the witness");
+    if (lacks_witness(start) && nodes % 2 == 0) down.insert("the witness");
     if (down.empty() || down.contains(stop.node) || down.size() != nodes / 2) return;
     add(stop.sent, start,
-        {{"majority", "most voters were down, because the command stopped " + stop.node +
-                          " without waiting for " +
+        {{"majority", "most voters were down, because the " + history_.run.noun + " stopped " +
+                          stop.node + " without waiting for " +
                           incident::first_few({down.begin(), down.end()})},
          kRisk,
          "quorum"});

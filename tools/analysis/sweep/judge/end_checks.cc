@@ -30,6 +30,7 @@ class EndCheck {
         run_(history.run),
         end_(*run_.end),
         is_repeated_(is_repeated),
+        is_healed_(is_repeated && !run_.other_copy),
         found_(differences_between(run_.start, end_)),
         milestones_(milestones_in(history)) {}
 
@@ -75,25 +76,52 @@ class EndCheck {
         problem_at(history_.last_accepted(topic), std::move(check), std::move(text)));
   }
 
-  bool is_held_down(const std::string& node) const {
-    return std::ranges::any_of(run_.faults, [&node](const PerformedFault& fault) {
-      return fault.effect == FaultEffect::kKeepsNodeDown &&
-             std::ranges::count(fault.nodes, node) != 0;
+  // Healing a fault brings its node back, unless the cluster has quarantined the node.
+  bool is_back(const std::string& node) const {
+    const auto last = end_.nodes.find(node);
+    const OwnStop* stop = history_.stop_of(node, run_.ended_ns);
+    return is_healed_ && last != end_.nodes.end() && (last->second != "Down" || stop != nullptr);
+  }
+
+  bool is_lost(const std::string& node) const {
+    return history_.lost_nodes.contains(node) && !is_back(node);
+  }
+
+  bool has_suffered(FaultEffect effect, const std::string& node) const {
+    return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
+      return fault.effect == effect && std::ranges::count(fault.nodes, node) != 0;
     });
+  }
+
+  // A node that somebody else has paused still serves requests.
+  bool has_died(const std::string& node) const {
+    return is_lost(node) && (has_suffered(FaultEffect::kKillsNodes, node) ||
+                             !has_suffered(FaultEffect::kPausesNode, node));
+  }
+
+  bool is_held_down(const std::string& node) const {
+    return has_suffered(FaultEffect::kKeepsNodeDown, node) && !is_back(node);
   }
 
   bool was_lost_before_start(const std::string& node) const {
     return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
-      return fault.request.empty() && std::ranges::count(fault.nodes, node) != 0 &&
-             history_.lost_nodes.contains(node);
+      return fault.request.empty() && std::ranges::count(fault.nodes, node) != 0 && is_lost(node);
     });
+  }
+
+  // A second run may see that a node has just booted, and needs no drain and restart.
+  bool is_restarted_by_healing(const Topic& topic) const {
+    return is_healed_ && has_suffered(FaultEffect::kKillsNodes, topic.object) &&
+           (topic.operations == "pauseNode" || topic.operations == kNodeStop) &&
+           requests_in_baseline({std::string(kNodeStop), topic.object}) != 0;
   }
 
   // The program may skip a node that is lost, but it may not ignore an error.
   bool may_skip(const Topic& topic) const {
-    if (was_lost_before_start(topic.object)) return true;
+    if (was_lost_before_start(topic.object) || is_restarted_by_healing(topic)) return true;
     const Sent* sent = history_.last_sent(topic);
-    if (history_.lost_nodes.contains(topic.object)) return sent == nullptr || !sent->was_refused();
+    if (sent == nullptr && is_lost(topic.object)) return true;
+    if (sent != nullptr && history_.lost_nodes.contains(topic.object)) return !sent->was_refused();
     return sent == nullptr && history_.struck_roles.contains(topic.object);
   }
 
@@ -132,8 +160,8 @@ class EndCheck {
 
   bool could_not_restore(const Topic& topic) const {
     if (!run_.program.exit || (run_.other_copy && !run_.other_copy->exit)) return true;
-    if (history_.has_fault_taken_quorum || is_held_down(topic.object) ||
-        history_.lost_nodes.contains(topic.object) || history_.struck_roles.contains(topic.object))
+    if (history_.has_fault_taken_quorum || is_held_down(topic.object) || has_died(topic.object) ||
+        history_.struck_roles.contains(topic.object))
       return true;
     const Sent* last = history_.last_sent(topic);
     // The start of a VM can be accepted, and fail later.
@@ -148,6 +176,7 @@ class EndCheck {
   // If only one request went wrong, the cluster would have allowed a second attempt.
   void not_restored(const Topic& topic, std::string check, std::string text) {
     const bool could_retry = run_.program.exit.value_or(0) != 0 && run_.faults.size() == 1 &&
+                             !run_.faults.front().has_struck_retry &&
                              (history_.has_fault(FaultEffect::kFailsRequest) ||
                               history_.has_fault(FaultEffect::kHidesAnswer));
     undone(topic, could_retry ? kNotRetried : std::move(check), std::move(text));
@@ -177,9 +206,9 @@ class EndCheck {
       return undone({"addNode"}, "node", node + " is missing");
     }
     const std::string& state = end_.nodes.at(node);
-    if (wanted.empty() || wanted == state || was_lost_before_start(node)) return;
-    // Healing a fault restarts its node, unless the cluster has quarantined it.
-    if (history_.lost_nodes.contains(node) && (wanted == "Down" || state == "Down")) return;
+    if (wanted.empty() || wanted == state) return;
+    if (was_lost_before_start(node) && (state != "Down" || has_died(node))) return;
+    if (has_died(node) && (wanted == "Down" || state == "Down")) return;
     if (state == "Down" && is_held_down(node) && !waits_for_return(node)) return;
     const Topic stop{std::string(kNodeStop), node};
     if (state == "Down" && requests_in_baseline(stop) == 0 &&
@@ -425,6 +454,7 @@ class EndCheck {
   const Run& run_;
   const EndState& end_;
   const bool is_repeated_;
+  const bool is_healed_;  // The last run has had a cluster without faults.
   const Differences found_;
   const Milestones milestones_;
   std::map<std::string, std::ptrdiff_t> balances_;

@@ -9,7 +9,8 @@ namespace failsim::cli::sweep::checks {
 
 struct Shortfall {
   std::vector<Problem> harm;
-  std::vector<Problem> undone;  // An error exit excuses these.
+  std::vector<Problem> undone;    // An error exit excuses these.
+  std::vector<Problem> cautions;  // These never fail a run.
 };
 
 // The run must have an end state. With `is_repeated`, the program has run twice in it.

@@ -6,8 +6,11 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "node/incident/phrases.h"
+#include "tools/analysis/sweep/judge/deadlines.h"
 #include "tools/analysis/sweep/judge/disruptions.h"
 #include "tools/analysis/sweep/judge/end_checks.h"
+#include "tools/analysis/sweep/judge/foreign_absence.h"
+#include "tools/analysis/sweep/judge/monitor_checks.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
 #include "tools/analysis/sweep/program/process_tree.h"
 
@@ -60,20 +63,6 @@ void check_overlap(const Baseline& baseline, const RunHistory& history,
           incident::counted(baseline.most_nodes_away, "node")));
 }
 
-// A program that pauses no node may have the very job of resuming them.
-void check_foreign_pause(const RunHistory& history, std::vector<Problem>& harm) {
-  if (history.last_sent({"pauseNode"}) == nullptr && history.stops.empty()) return;
-  for (const PerformedFault& fault : history.run.faults) {
-    if (fault.effect != FaultEffect::kPausesNode) continue;
-    for (const std::string& node : fault.nodes) {
-      const Sent* last = history.last_accepted({"pauseNode|resumeNode", node});
-      if (last == nullptr || last->intent.operation != "resumeNode") continue;
-      harm.push_back(
-          problem_at(last, "resumed", node + " was resumed, although somebody else had paused it"));
-    }
-  }
-}
-
 void check_quorum_at_end(const RunHistory& history, std::vector<Problem>& harm) {
   if (history.run.end) return;
   if (!history.has_fault_taken_quorum && (!history.stops.empty() || history.lost_nodes.empty())) {
@@ -81,16 +70,6 @@ void check_quorum_at_end(const RunHistory& history, std::vector<Problem>& harm) 
         history.stops.empty() ? history.last_accepted({}) : history.stops.back().sent;
     harm.insert(harm.begin(), problem_at(sent, "quorum", "the cluster is left without quorum"));
   }
-}
-
-void check_monitor(const Baseline& baseline, const RunHistory& history,
-                   std::vector<Problem>& undone) {
-  const Run& run = history.run;
-  if (run.faults.empty() || run.program.exit != 0 || !history.sent.empty() ||
-      !is_like(baseline.output, run.program.output))
-    return;
-  undone.push_back(problem_at(history.struck_by(run.faults.back()), "unnoticed",
-                              "the output is the same as for a healthy cluster"));
 }
 
 std::string complaint_clause(const Baseline& baseline, const Run& run) {
@@ -138,7 +117,8 @@ Judgement conclude(const RunHistory& history, Shortfall found, const std::string
                failed);
   const bool has_harm = !result.problems.empty();
   if (claims_success) {
-    for (Problem& problem : found.undone) problem.text += ", and the command exited with 0";
+    for (Problem& problem : found.undone)
+      problem.text += ", and the " + history.run.noun + " exited with 0";
     if (!found.undone.empty()) found.undone.front().text += complaint;
     append_all(result.problems, found.undone);
     append_all(result.problems, failed);
@@ -151,9 +131,11 @@ Judgement conclude(const RunHistory& history, Shortfall found, const std::string
     excused.text += ", which the fault may explain";
     result.unfinished.push_back(std::move(excused));
   }
+  append_all(result.unfinished, found.cautions);
+  if (const auto wait = missing_deadline(history.run)) result.unfinished.push_back(*wait);
   if (result.outcome == Outcome::kHang) {
-    Problem& hang = result.problems.emplace_back(
-        problem_at(history.last_sent({}), "timeout", "the command " + ending_text(end)));
+    Problem& hang = result.problems.emplace_back(problem_at(
+        history.last_sent({}), "timeout", "the " + history.run.noun + " " + ending_text(end)));
     for (const Entry& entry : history.run.timeline) {
       if (entry.origin.line != 0 && entry.kind != "fault") hang.origin = entry.origin;
     }
@@ -171,10 +153,10 @@ Judgement judge_runs(const Baseline& baseline, const Run& run, std::size_t runs)
               found.harm.end());
   found.harm = std::move(harm);
   check_overlap(baseline, history, found.harm);
-  check_foreign_pause(history, found.harm);
+  check_foreign_absence(baseline, history, found);
   if (baseline.is_monitor) {
     found.undone.clear();
-    check_monitor(baseline, history, found.undone);
+    check_monitor(baseline, history, found);
   }
   Judgement result = conclude(history, std::move(found), complaint_clause(baseline, run));
   if (!run.end && result.outcome != Outcome::kHarm)
@@ -190,6 +172,7 @@ Run joined_runs(const Run& first, const Run& second) {
   both.start = first.start;
   both.began_ns = first.began_ns;
   both.faults = first.faults;
+  both.long_waits = first.long_waits;
   // The lasting faults were healed before the second run.
   for (PerformedFault& fault : both.faults) {
     if (fault.until_ns == 0) fault.until_ns = second.began_ns;
@@ -220,14 +203,18 @@ bool needs_rerun(const Judgement& judgement) {
 
 // After an interruption, the program may refuse to go on. With --rerun, it has to succeed.
 Judgement judge(const Baseline& baseline, const Run& run, const Run& again) {
-  if (Judgement first = judge(baseline, run); first.outcome == Outcome::kHarm) return first;
+  // A monitor has no work to finish.
+  if (Judgement first = judge(baseline, run);
+      first.outcome == Outcome::kHarm || baseline.is_monitor)
+    return first;
   Judgement result = checks::judge_runs(baseline, checks::joined_runs(run, again), 2);
   const bool was_interrupted = std::ranges::count(run.faults, PerformedFault::Effect::kInterrupts,
                                                   &PerformedFault::effect) != 0;
   if (!was_interrupted && needs_rerun(result)) {
     result.outcome = Outcome::kHarm;
     result.problems = {checks::problem_at(again.changes.empty() ? nullptr : &again.changes.back(),
-                                          "exit", "the command " + ending_text(again.program))};
+                                          "exit",
+                                          "the " + again.noun + " " + ending_text(again.program))};
   }
   for (Problem& problem : result.problems) {
     problem.check.insert(0, "rerun ");
@@ -242,7 +229,7 @@ Judgement judge_alone(const Run& run) {
   for (const checks::Disruption& one : disruptions_in(history)) {
     if (one.nature == checks::Disruption::Nature::kDamage) found.harm.push_back(one.problem);
   }
-  checks::check_foreign_pause(history, found.harm);
+  checks::check_foreign_absence({}, history, found);
   Judgement result = checks::conclude(history, std::move(found), "");
   if (!run.end || result.outcome == Outcome::kDone) return result;
   // The start stands in for the end of a baseline. What differs from it may have been intended.
@@ -251,8 +238,8 @@ Judgement judge_alone(const Run& run) {
   start.differences = checks::differences_between(run.start, *run.end);
   for (const auto& [name, role] : run.start.roles) start.roles[name].state = role.state;
   const checks::Shortfall left = shortfall_of(start, history, false);
-  result.unfinished = left.harm;
-  checks::append_all(result.unfinished, left.undone);
+  for (const auto* work : {&left.undone, &left.harm})
+    result.unfinished.insert(result.unfinished.begin(), work->begin(), work->end());
   return result;
 }
 

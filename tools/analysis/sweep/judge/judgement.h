@@ -8,12 +8,30 @@
 #include <vector>
 
 #include "tools/analysis/sweep/judge/baseline.h"
+#include "tools/analysis/sweep/judge/deadlines.h"
 #include "tools/analysis/sweep/run.h"
 
 namespace failsim::cli::sweep {
 
 // This check marks an unfinished clean-up that one failed request has defeated.
 inline constexpr const char* kNotRetried = "not retried";
+inline constexpr const char* kSecondNode = "second node";
+inline constexpr const char* kNotWatched = "not watched";
+inline constexpr const char* kStillHealthy = "still healthy";
+
+// A correct program may fail these checks, so they are listed in `unfinished` and only warned of.
+struct Caution {
+  std::string_view check;
+  std::string_view clause;  // It follows "passed, but".
+  bool is_split =
+      false;  // Each line of the script, or else each kind of fault, has its own warning.
+};
+inline constexpr std::array kCautions = {
+    Caution{kNotRetried, "one failed request defeated a clean-up"},
+    Caution{kNoDeadline, "a wait may have no deadline", true},
+    Caution{kSecondNode, "a second node was taken out of service"},
+    Caution{kNotWatched, "the monitor missed a fault that it may not be meant to show", true},
+    Caution{kStillHealthy, "the monitor exited with 0 although it could not read the cluster"}};
 
 enum class Outcome : std::uint8_t { kDone, kGaveUp, kAskedOperator, kFalseSuccess, kHarm, kHang };
 inline constexpr std::array<std::string_view, 6> kOutcomeNames = {

@@ -1,5 +1,6 @@
 #include "tools/analysis/sweep/judge/milestones.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "node/model/records/property_views.h"
@@ -21,24 +22,30 @@ class MilestoneSearch {
       follow_drains(*event);
       if (history_.time_of(*event) > history_.run.began_ns) follow_requests(*event);
     }
-    for (const OwnStop& stop : history_.stops) {
-      const bool stays_off = stop.suspect->end == kNever;
-      add({"never restarted",
-           stop.node + " was never restarted",
-           {std::string(kNodeStop), stop.node},
-           true,
-           stays_off},
-          stop.suspect->start);
-      if (stays_off) continue;
-      add({"never back",
-           stop.node + " was never back",
-           {std::string(kNodeStop) + "|startNode", stop.node}},
-          stop.suspect->end);
+    for (const OwnStop& stop : history_.stops)
+      add_restart(stop.node, stop.suspect->start, stop.suspect->end);
+    // To a start-up task, the boot after a fault is as good as the script's own restart.
+    for (const std::string& node : history_.run.program.continued_on) {
+      if (std::ranges::count(history_.stops, node, &OwnStop::node) == 0)
+        add_restart(node, history_.run.ended_ns, history_.run.ended_ns);
     }
     return std::move(found_);
   }
 
  private:
+  void add_restart(const std::string& node, std::int64_t stopped, std::int64_t back) {
+    const bool stays_off = back == kNever;
+    add({"never restarted",
+         node + " was never restarted",
+         {std::string(kNodeStop), node},
+         true,
+         stays_off},
+        stopped);
+    if (stays_off) return;
+    add({"never back", node + " was never back", {std::string(kNodeStop) + "|startNode", node}},
+        back);
+  }
+
   void add(Milestone one, std::int64_t time) {
     one.is_before_exit = time <= history_.run.ended_ns;
     const auto [known, is_first] = found_.emplace(one.text, one);
@@ -48,7 +55,8 @@ class MilestoneSearch {
   void follow_drains(const incident::Record& event) {
     placement_.follow(event);
     const std::string name = bare_name(event.object());
-    if (is(event, "node-paused")) draining_[name] = placement_.is_empty(name);
+    if (is(event, "node-paused") && history_.last_sent({}, history_.time_of(event)) != nullptr)
+      draining_[name] = placement_.is_empty(name);
     if (is(event, "node-resumed")) draining_.erase(name);
     std::erase_if(draining_, [&](const auto& drain) {
       const std::string& node = drain.first;

@@ -173,6 +173,12 @@ bool is_like(const OutputPattern& pattern, const std::string& output) {
   });
 }
 
+bool only_inserts_lines(const OutputPattern& pattern, const std::string& output) {
+  const Lines lines = comparable_lines(output);
+  return !lines.empty() && std::ranges::binary_search(pattern.lines, lines.back()) &&
+         lines_without(pattern.lines, lines).empty();
+}
+
 std::vector<std::string> complaints_in(const ProgramEnd& end) {
   static constexpr std::string_view kWords[] = {"error",  "fail",      "warning", "exception",
                                                 "refuse", "abort",     "unable",  "cannot",

@@ -23,6 +23,8 @@ struct OutputPattern {
 
 OutputPattern output_pattern(const std::string& first, const std::string& second);
 bool is_like(const OutputPattern& pattern, const std::string& output);
+// Returns true if the output has all the pattern's lines, and ends with one of them.
+bool only_inserts_lines(const OutputPattern& pattern, const std::string& output);
 
 // Returns the lines that sound like errors or warnings. The most telling one is the last.
 std::vector<std::string> complaints_in(const ProgramEnd& end);

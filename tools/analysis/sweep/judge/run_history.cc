@@ -113,6 +113,10 @@ void RunHistory::add_death(const incident::Suspect& suspect, NodeId node) {
 }
 
 void RunHistory::find_struck_roles() {
+  // The sweep performs these faults with requests, which the account takes for an operator's.
+  if (has_object_fault()) {
+    for (const auto& [name, role] : run.start.roles) struck_roles.insert(bare_name(name));
+  }
   for (const incident::Incident& incident : account.incidents) {
     if (incident.cause.kind != incident::Cause::Kind::kFault) continue;
     for (const incident::Interruption& one : incident.affected) {
@@ -164,6 +168,10 @@ const OwnStop* RunHistory::stop_of(const std::string& node, std::int64_t time) c
 
 bool RunHistory::has_fault(FaultEffect effect) const {
   return std::ranges::count(run.faults, effect, &PerformedFault::effect) != 0;
+}
+
+bool RunHistory::has_object_fault() const {
+  return std::ranges::any_of(run.faults, &PerformedFault::strikes_objects);
 }
 
 bool RunHistory::is_disturbed() const {

@@ -65,6 +65,7 @@ class RunHistory {
   const OwnStop* stop_of(const std::string& node, std::int64_t time) const;
 
   bool has_fault(FaultEffect effect) const;
+  bool has_object_fault() const;
   // Returns true if a fault has changed the cluster, so that the program may rightly choose other
   // nodes and roles than in the baseline.
   bool is_disturbed() const;

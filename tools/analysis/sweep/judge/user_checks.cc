@@ -39,12 +39,15 @@ bool has_lasting_fault(const Run& run, const std::string& node) {
     const bool degrades =
         fault.effect == kKeepsNodeDown || (fault.request.empty() && fault.effect != kRunsTwice);
     return degrades && fault.until_ns == 0 &&
-           (node == scenario::kEveryObject || std::ranges::count(fault.nodes, node) != 0);
+           (node == scenario::kEveryObject ||
+            (!fault.strikes_objects() && std::ranges::count(fault.nodes, node) != 0));
   });
 }
 
 // Most faults are healed by the end, but their failovers and events stay.
 bool is_changed_by_fault(const scenario::Operand& operand, const RunHistory& history) {
+  if (history.has_object_fault() && (operand.subject != "node" || operand.field != "state"))
+    return true;
   const bool is_of_role = operand.subject == "vm" || operand.subject == "group";
   const bool is_of_health = operand.subject == "cluster" || operand.subject == "volume" ||
                             (is_of_role && operand.field.starts_with("owner"));
