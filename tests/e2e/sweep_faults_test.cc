@@ -11,7 +11,8 @@ class SweepFaults : public ClusterTest {
  protected:
   using Outcomes = std::map<std::string, std::string>;
 
-  // Sweeps a shell script on a cluster whose node B runs the VM web. Returns each case's outcome.
+  // Sweeps a shell script on a cluster whose node B runs the VM web. Returns each case's outcome,
+  // followed by its warning about a deadline.
   Outcomes outcomes(const std::string& options, const std::string& script,
                     const std::string& members = "nodes: {A: {}, B: {}, C: {}}") {
     cli::replace_file(base_ / "c.yaml", "failsim-cluster: 1\nname: LAB\n" + members +
@@ -27,6 +28,9 @@ class SweepFaults : public ClusterTest {
     for (const json::value& run : result.at("runs").as_array()) {
       EXPECT_NE(run.at("verdict"), "inconclusive") << run;
       found[cli::plain(run.at("case"))] = cli::plain(run.at("outcome"));
+      for (const json::value& left : run.at("unfinished").as_array()) {
+        if (left.at("check") == "no deadline") found[cli::plain(run.at("case"))] += ", no deadline";
+      }
     }
     return found;
   }
@@ -53,6 +57,53 @@ TEST_F(SweepFaults, LetAProgramEndThatWaitsForItsMigration) {
               (Outcomes{{"migrate/web:migration-slow", "done"},
                         {"migrate/web:migration-stuck", "gave-up"}}))
         << backend;
+  }
+}
+
+TEST_F(SweepFaults, KeepRefusingOnlyWhatTheProgramRetries) {
+  EXPECT_EQ(outcomes("--on virtual --realistic --kinds refused,refused-again",
+                     "failsim node pause A; until failsim node resume A; do sleep 300; done"),
+            (Outcomes{{"pauseNode/A:refused", "gave-up"},
+                      {"resumeNode/A:refused", "done"},
+                      {"resumeNode/A:refused-again", "done, no deadline"}}));
+}
+
+TEST_F(SweepFaults, ExcuseACleanUpThatIsRefusedUntilItsDeadline) {
+  EXPECT_EQ(outcomes("--on virtual --realistic --only 2:refused-again",
+                     "failsim group create g; "
+                     "for try in 1 2 3; do failsim group delete g && exit; sleep 5; done; false"),
+            (Outcomes{{"deleteGroup/g:refused-again", "gave-up"}}));
+}
+
+TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
+  const std::string options = "--on virtual --realistic --kinds migration-stuck";
+  EXPECT_EQ(
+      outcomes(options,
+               "failsim node drain B --no-wait; "
+               "while failsim wait 'node(B).status has DrainInProgress' --timeout 0; "
+               "do sleep 300; done; failsim wait 'node(B).status has DrainCompleted' --timeout 0"),
+      (Outcomes{{"pauseNode/B:migration-stuck", "gave-up, no deadline"}}));
+  EXPECT_EQ(outcomes(options, "failsim node drain B"),
+            (Outcomes{{"pauseNode/B:migration-stuck", "gave-up"}}));
+}
+
+TEST_F(SweepFaults, WarnOfARequestWithoutATimeout) {
+  const std::string request = R"sh(curl -f -d {} "${FAILSIM_URLS%%,*}/v1/nodes/A/pause" )sh"
+                              R"sh(-H "Authorization: Bearer $(cat "$FAILSIM_TOKEN_FILE")")sh";
+  for (const auto& [limit, outcome] : Outcomes{{"", "done, no deadline"}, {" -m 30", "gave-up"}}) {
+    EXPECT_EQ(outcomes("--on virtual --realistic --kinds answer-stuck", request + limit),
+              (Outcomes{{"pauseNode/A:answer-stuck", outcome}}));
+  }
+}
+
+TEST_F(SweepFaults, KillAPeerInTimeForACheckAfterTheDrain) {
+  const std::string drain = "failsim node drain B; ";
+  const std::string check = "failsim wait 'count(node(*).state == Down) == 0' --timeout 0; ";
+  for (const auto& [steps, outcome] :
+       Outcomes{{check + drain, "harm"}, {drain + check, "gave-up"}}) {
+    EXPECT_EQ(outcomes("--on virtual --kinds peer-dies-after",
+                       steps + "failsim node kill B; failsim node start B"),
+              (Outcomes{{"pauseNode/B:peer-dies-after", outcome}}));
   }
 }
 

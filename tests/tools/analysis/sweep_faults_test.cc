@@ -216,6 +216,47 @@ TEST(SweepPlan, SelectsKindsAndSuggestsAName) {
   }
 }
 
+TEST(SweepPlan, KillsAPeerAfterTheLastStepBeforeAStop) {
+  Recorded program;
+  program.drains("A", "B");
+  program.pauses("A");
+  program.restarts("A");
+  EXPECT_EQ(names_with(":peer", program.cases()), Names());
+  program.run.program.is_time_exact = true;
+  EXPECT_EQ(names_with(":peer", program.cases()), Names{"pauseNode/A:peer-dies-after"});
+  EXPECT_EQ(program.named("1:peer-dies-after")[0].node, "C");
+}
+
+TEST(SweepPlan, WithholdsOneAnswerForEachOperationOfTheProgramsOwnClient) {
+  Recorded program;
+  program.run.program.is_time_exact = true;
+  program.pauses("A", {{"agent", "failsim/powershell"}});
+  program.pauses("B", {{"agent", "curl/8"}});
+  program.pauses("C", {{"agent", "curl/8"}});
+  Options options;
+  EXPECT_EQ(names_with("-stuck", selected_cases(program.cases(), options)),
+            Names{"pauseNode/B:answer-stuck"});
+  options.timeout = std::chrono::minutes(30);
+  EXPECT_EQ(names_with("-stuck", selected_cases(program.cases(), options)), Names());
+}
+
+TEST(SweepWaits, AreOnlyTheProgramsOwnLoops) {
+  const auto long_waits = [](const std::string& origin, bool goes_on) {
+    Recorded program;
+    program.pauses("A", {{"origin", "2 Suspend-ClusterNode a.ps1"}});
+    for (int minute = 0; minute < 65; ++minute) {
+      program.sends("listNodes", "GET", "/v1/nodes", {{"origin", origin}, {"agent", "failsim/1"}});
+      program.run.ended_ns += 60 * kSecond;
+      if (goes_on && minute == 30) program.pauses("B");
+    }
+    return program.run.long_waits.size();
+  };
+  EXPECT_EQ(long_waits("3 Get-ClusterNode a.ps1", false), 1U);
+  EXPECT_EQ(long_waits("3 Get-ClusterNode a.ps1", true), 0U);
+  for (const char* blocking : {"2 Suspend-ClusterNode a.ps1", "3 Wait-VM a.ps1", ""})
+    EXPECT_EQ(long_waits(blocking, false), 0U) << blocking;
+}
+
 TEST(SweepPlan, IsTheSameAfterItWasStored) {
   Recorded program;
   program.drains("A", "B");

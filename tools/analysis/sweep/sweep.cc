@@ -22,7 +22,7 @@
 namespace failsim::cli::sweep {
 namespace {
 
-constexpr std::size_t kMostPairs = 100'000;
+constexpr std::size_t kMostLaterCases = 100'000;
 
 std::optional<RecordedSweep> usable_recording(const Options& options,
                                               const json::object& fingerprint) {
@@ -44,7 +44,7 @@ class Sweep {
     try {
       prepare();
       run_all(first_cases());
-      run_all(std::exchange(pairs_, {}));
+      run_all(std::exchange(later_cases_, {}));
       if (planned_ == finished_) return {finish(Ending::kComplete)};
       return {finish(is_failing_fast_ ? Ending::kFailFast : Ending::kBudget)};
     } catch (const Interrupted&) {
@@ -127,22 +127,25 @@ class Sweep {
     ++finished_;
     progress_.finished(row);
     if (row.at("verdict") == "fail" && options_.fails_fast) is_failing_fast_ = true;
-    if (row.at("verdict") == "pass" && options_.has_pairs && faults.size() == 1)
-      add_pairs(selected_cases(cases_after(faults, runs.front()), options_));
+    if (row.at("verdict") != "pass") return;
+    add_later_cases(follow_ups(faults, runs.front(), preparation_->cases, options_));
+    if (options_.has_pairs && faults.size() == 1)
+      add_later_cases(selected_cases(cases_after(faults, runs.front()), options_));
   }
 
-  void add_pairs(std::vector<Case> pairs) {
+  void add_later_cases(std::vector<Case> cases) {
     const std::lock_guard lock(mutex_);
-    const std::size_t kept = std::min(pairs.size(), kMostPairs - pairs_.size());
-    dropped_pairs_ += pairs.size() - kept;
-    std::move(pairs.begin(), pairs.begin() + static_cast<std::ptrdiff_t>(kept),
-              std::back_inserter(pairs_));
+    const std::size_t kept = std::min(cases.size(), kMostLaterCases - later_cases_.size());
+    dropped_cases_ += cases.size() - kept;
+    std::move(cases.begin(), cases.begin() + static_cast<std::ptrdiff_t>(kept),
+              std::back_inserter(later_cases_));
   }
 
   json::object finish(Ending ending, const std::string& error = "") {
     if (!preparation_)
       return report_.finish_without_baseline(addresses_of(baseline_runs_), ending, error);
-    return report_.finish(planned_ - finished_ + pairs_.size() + dropped_pairs_, ending, error);
+    return report_.finish(planned_ - finished_ + later_cases_.size() + dropped_cases_, ending,
+                          error);
   }
 
   // The members are initialised in the order of the steps that start a sweep.
@@ -165,8 +168,8 @@ class Sweep {
   std::atomic<bool> is_failing_fast_ = false;
 
   std::mutex mutex_;  // This guards the members below while jobs run.
-  std::vector<Case> pairs_;
-  std::size_t dropped_pairs_ = 0;
+  std::vector<Case> later_cases_;
+  std::size_t dropped_cases_ = 0;
 };
 
 }  // namespace

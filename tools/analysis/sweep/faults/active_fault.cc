@@ -7,6 +7,7 @@
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/node_commands.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -49,7 +50,7 @@ std::uint64_t ActiveFault::inject(const std::string& line) {
 
 void ActiveFault::adopt(std::uint64_t id) {
   ids_.push_back(id);
-  if (performed_) context_.run.faults[*performed_].ids = ids_;
+  if (performed_) record().ids = ids_;
 }
 
 void ActiveFault::heal(std::uint64_t id) const {
@@ -58,7 +59,7 @@ void ActiveFault::heal(std::uint64_t id) const {
 
 void ActiveFault::heal_all() {
   if (performed_) {
-    std::int64_t& until_ns = context_.run.faults[*performed_].until_ns;
+    std::int64_t& until_ns = record().until_ns;
     if (until_ns != 0) return;
     until_ns = context_.clock.now().count();
   }
@@ -107,6 +108,24 @@ bool ActiveFault::has_fired(std::uint64_t failpoint) const {
   return std::ranges::any_of(supervised_faults(), [failpoint](const json::value& row) {
     return row.at("id") == failpoint && row.at("performed") != 0;
   });
+}
+
+bool is_served(const std::function<void()>& ask) {
+  try {
+    ask();
+    return true;
+  } catch (const Failure& failure) {
+    if (!is_absence(failure)) throw;
+    return false;
+  }
+}
+
+bool has_open_task(Client& client) {
+  json::value tasks;
+  return is_served([&] {
+           tasks = client.get("/v1/objects/task?select=kind&where=is_complete%3DFALSE");
+         }) &&
+         !tasks.as_array().empty();
 }
 
 void heal_cluster_fault(Client& client, std::uint64_t id) {

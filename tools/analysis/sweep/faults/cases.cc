@@ -60,6 +60,15 @@ std::size_t first_position_after(const Step& step, const Run& run) {
   return step.request.position;
 }
 
+// A retry under the same Request-Id replaces the status of the refused attempt.
+bool was_retried(const Request& refused, const Run& run) {
+  const std::vector<Request>& actions = refused.is_change ? run.changes : run.power_actions;
+  const auto first = std::ranges::find(actions, refused.name, &Request::name);
+  return first != actions.end() &&
+         (first->status < 400 ||
+          std::ranges::count(first, actions.end(), first->line, &Request::line) > 1);
+}
+
 // Requests with the same key are the same step of the program, for example in a loop over nodes.
 std::string equivalence_key(const Request& request) {
   return request.is_read ? unnumbered_name(request)
@@ -149,7 +158,9 @@ std::vector<Case> cases_of(const Run& first, const Run& second) {
 std::vector<Case> cases_after(const Case& faults, const Run& run) {
   std::vector<Case> cases;
   const Step& last = faults.back();
-  if (interrupts(faults) || runs_twice(faults) || last.is_for_monitor) return cases;
+  if (interrupts(faults) || runs_twice(faults) || last.is_for_monitor ||
+      last.fault->is_always_long())
+    return cases;
   const std::size_t first_position = first_position_after(last, run);
   const std::int64_t struck_ns = run.faults.empty() ? 0 : run.faults.back().from_ns;
   for (Step& step : steps_in(run)) {
@@ -157,7 +168,7 @@ std::vector<Case> cases_after(const Case& faults, const Run& run) {
     const bool is_earlier_read =
         request.is_read && (request.time_ns < struck_ns || request.name == last.request.name);
     if (request.operation == kStartOperation || request.position < first_position ||
-        is_earlier_read)
+        is_earlier_read || step.fault->is_always_long())
       continue;
     step.is_for_monitor = false;  // The first fault may have kept the program from any action.
     cases.emplace_back(faults).push_back(std::move(step));
@@ -166,7 +177,26 @@ std::vector<Case> cases_after(const Case& faults, const Run& run) {
 }
 
 std::vector<Case> selected_cases(std::vector<Case> cases, const Options& options) {
-  std::erase_if(cases, [&](const Case& one) { return !is_selected(*one.back().fault, options); });
+  const bool refuses_once = is_selected(sweep_fault_named(std::string(kRefusedKind)), options);
+  std::erase_if(cases, [&](const Case& one) {
+    const SweepFault& fault = *one.back().fault;
+    return !is_selected(fault, options) || (refuses_once && fault.name == kRefusedAgainKind);
+  });
+  return cases;
+}
+
+std::vector<Case> follow_ups(const Case& faults, const Run& run, const std::vector<Case>& all,
+                             const Options& options) {
+  std::vector<Case> cases;
+  const Step& step = faults.front();
+  if (!options.only.empty() || faults.size() > 1 || step.fault->name != kRefusedKind ||
+      !was_retried(step.request, run))
+    return cases;
+  std::ranges::copy_if(all, std::back_inserter(cases), [&](const Case& one) {
+    const Step& other = one.front();
+    return other.fault->name == kRefusedAgainKind && other.request.name == step.request.name &&
+           is_selected(*other.fault, options);
+  });
   return cases;
 }
 

@@ -44,8 +44,12 @@ std::vector<Case> cases_of(const Run& first, const Run& second);
 // Returns every case that adds one fault to `faults`, at a later request of their run. `faults`
 // must not be empty.
 std::vector<Case> cases_after(const Case& faults, const Run& run);
-// Keeps the cases whose last fault is of a selected kind.
+// Keeps the cases whose last fault is of a selected kind, except those that follow_ups() finds.
 std::vector<Case> selected_cases(std::vector<Case> cases, const Options& options);
+// Returns the cases among `all` that the run of `faults` has shown to be worth trying. Refusing a
+// request again tells something new only if the program has retried it.
+std::vector<Case> follow_ups(const Case& faults, const Run& run, const std::vector<Case>& all,
+                             const Options& options);
 
 // Sorts by the last fault: first every combination of a step of the program and a kind once, then
 // each a second time, and so on. Within such a round, every kind is tried before one is repeated.

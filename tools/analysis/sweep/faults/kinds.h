@@ -21,6 +21,11 @@ struct Step;
 
 inline constexpr std::string_view kInterruptKind = "interrupt";
 inline constexpr std::string_view kTwiceKind = "twice";
+inline constexpr std::string_view kRefusedKind = "refused";
+inline constexpr std::string_view kRefusedAgainKind = "refused-again";
+
+// The kind refused-again ends after so many actions, so that the run can still keep them all.
+inline constexpr std::size_t kMostRetriedActions = 3 * kMostChanges / 5;
 
 // These are the durations of a fault without --for. They are 0 if it has no duration.
 struct FaultLength {
@@ -36,6 +41,8 @@ struct SweepFault {
   std::string Opportunity::*node;  // This selects the node that the fault strikes, or is null.
   std::unique_ptr<ActiveFault> (*perform)(FaultContext& context, const Step& step);
   FaultLength length = {};
+
+  bool is_always_long() const { return length.usual >= kLongWait; }
 };
 
 // The kinds that are likeliest to find a bug come first.
@@ -45,7 +52,8 @@ const SweepFault& sweep_fault_named(const std::string& name);
 
 // Throws the same Failure for a wrong name in --kinds.
 void check_kinds(const Options& options);
-// Applies --kinds, --interrupt and --twice.
+// Applies --kinds, --interrupt and --twice. By default, a kind that is always long is left out if
+// --for or --timeout leaves no time for it.
 bool is_selected(const SweepFault& fault, const Options& options);
 
 }  // namespace failsim::cli::sweep

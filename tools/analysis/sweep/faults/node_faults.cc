@@ -170,6 +170,49 @@ class DeathDuring final : public NodeDeath {
   std::optional<std::uint64_t> failpoint_;
 };
 
+// The node dies as soon as the request's work has ended, so that every later check can see that.
+class DeathAfter final : public NodeDeath {
+ public:
+  using NodeDeath::NodeDeath;
+
+  Reply before_responding(const Request& request) override {
+    is_pending_ = true;
+    for (const std::string& object : request.objects) {
+      if (request.operation == "pauseNode" && directory().member_named(object)) paused_ = object;
+    }
+    if (!kill_if_work_has_ended()) watch([this] { return kill_if_work_has_ended(); });
+    return {};
+  }
+
+  // The program has not waited for the work. It cannot know of the death when it sends this
+  // request.
+  void before_other_action(const Request& request) override {
+    if (!std::exchange(is_pending_, false)) return;
+    kill_and_fail_over();
+    if (has_hit()) record().request = request.name;
+  }
+
+ private:
+  bool kill_if_work_has_ended() {
+    if (is_pending_ && (!has_open_task(context_.client) || is_paused_node_empty())) {
+      is_pending_ = false;
+      kill_and_fail_over();
+    }
+    return !is_pending_;
+  }
+
+  // A program may take this for the end of a drain, which follows a moment later.
+  bool is_paused_node_empty() {
+    json::value node;
+    return !paused_.empty() && is_served([&] {
+      node = context_.client.get("/v1/nodes/" + percent_encoded(paused_));
+    }) && node.at("vms").as_array().empty();
+  }
+
+  bool is_pending_ = false;
+  std::string paused_;
+};
+
 class QuorumLoss final : public NodeDeath {
  public:
   using NodeDeath::NodeDeath;
@@ -298,6 +341,10 @@ std::unique_ptr<ActiveFault> kill_silently(FaultContext& context, const Step& st
 
 std::unique_ptr<ActiveFault> kill_during(FaultContext& context, const Step& step) {
   return std::make_unique<DeathDuring>(context, step);
+}
+
+std::unique_ptr<ActiveFault> kill_after(FaultContext& context, const Step& step) {
+  return std::make_unique<DeathAfter>(context, step);
 }
 
 std::unique_ptr<ActiveFault> kill_quorum(FaultContext& context, const Step& step) {

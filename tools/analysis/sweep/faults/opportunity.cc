@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <ranges>
+#include <set>
 #include <span>
 
 namespace failsim::cli::sweep {
@@ -86,6 +87,46 @@ bool is_part_of_action(const Request& read, Actions actions) {
          });
 }
 
+// Returns a node that runs from the step until the stop. It avoids the target, which has its own
+// faults, and the node that the program talks to.
+std::string peer_of(const Opportunity& step, const Request& stop) {
+  std::vector<std::string> peers;
+  for (const auto& [node, state] : step.run->start.nodes) {
+    if (node != stop.node && !step.request.stopped_after.contains(node) &&
+        !stop.stopped_before.contains(node))
+      peers.push_back(node);
+  }
+  const auto best = std::ranges::min_element(peers, {}, [&step](const std::string& node) {
+    return std::pair(node == step.target, node == step.request.node);
+  });
+  return best == peers.end() ? "" : *best;
+}
+
+// A step ends with a change that takes time, or after which the program reads. Nobody can be
+// expected to check the cluster between quick changes that follow each other directly.
+void find_peers(std::vector<Opportunity>& found) {
+  static const std::set<std::string> kStops = {"killNode", "stopNode", "restartNode"};
+  std::set<std::size_t> read_positions;
+  for (const Opportunity& at : found) {
+    if (at.request.is_read && at.request.operation != "getTask")
+      read_positions.insert(at.request.position);
+  }
+  Opportunity* step = nullptr;
+  for (Opportunity& at : found) {
+    const Request& request = at.request;
+    const bool is_stop = kStops.contains(request.operation);
+    if (request.is_power_action) {
+      if (is_stop && step != nullptr) step->peer = peer_of(*step, request);
+      step = nullptr;
+    } else if (request.is_change && !request.is_nested && !is_stop &&
+               request.operation != "runCommand" &&
+               (!at.vm.empty() || at.wait >= std::chrono::minutes(1) ||
+                read_positions.contains(request.position + 1))) {
+      step = &at;
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<Opportunity> opportunities_in(const Run& run) {
@@ -106,6 +147,7 @@ std::vector<Opportunity> opportunities_in(const Run& run) {
   for (const Request& read : run.reads) {
     if (!is_part_of_action(read, actions)) found.push_back({&run, read});
   }
+  find_peers(found);
   return found;
 }
 

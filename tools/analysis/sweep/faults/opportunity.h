@@ -24,6 +24,8 @@ struct Opportunity {
   std::string target = {};
   std::string leader = {};  // It is empty if the leader is the source or the target.
   std::string vm = {};      // This VM was the first to be live-migrated.
+  // If this is the last step before the program stops a node, this is another node that is running.
+  std::string peer = {};
   bool causes_repair = false;
   // The power action is part of a change, or begins with one that has the same meaning.
   bool has_own_change = false;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/analysis/sweep/faults/wait_tracker.h"
 #include "tools/analysis/sweep/run.h"
 
 namespace failsim::cli::sweep {
@@ -48,6 +49,7 @@ class RequestRecorder {
   void record_read(Request& request, Ticket& ticket);
 
   Run& run_;
+  WaitTracker waits_{run_.long_waits};
   std::uint64_t last_event_ = 0;
   std::size_t actions_ = 0;
   std::string last_step_;  // This is the title of the last action that was not nested.

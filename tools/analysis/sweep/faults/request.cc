@@ -98,6 +98,8 @@ std::string title_of(const node::HttpRoute& route, const std::vector<std::string
 
 // The command line sends a User-Agent such as "failsim/1.0 (vm list; 4711)".
 void read_user_agent(const std::string& agent, Request& request) {
+  // Go does not use the C library, so its timeouts ignore virtual time.
+  request.is_direct = !agent.starts_with("failsim/") && !agent.starts_with("Go-http-client/");
   const std::size_t verb = agent.find(" (");
   const std::size_t process = agent.find("; ", verb);
   if (!agent.starts_with("failsim/") || process == std::string::npos) return;

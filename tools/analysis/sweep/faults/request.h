@@ -42,6 +42,8 @@ struct Request {
   Origin origin;
   std::string command;  // If the command line sent it, this is a text such as "failsim vm list".
   std::string process;  // This then identifies the command's process, and differs between runs.
+  // The program's own HTTP client sent it, whose timeouts follow the clock of the run.
+  bool is_direct = false;
 
   std::string node;  // This node received it, or is the object of the power action.
   std::string leader;

@@ -18,6 +18,11 @@ ActiveFault::Reply failed_call_reply(const std::string& detail) {
   return error_reply(kBadGateway, {kCallFailed, "The remote procedure call failed." + detail, ""});
 }
 
+ActiveFault::Reply refusal_reply() {
+  return error_reply(http_status(Code::kInvalidState),
+                     {Code::kInvalidState, "The fault sweep refuses this request.", ""});
+}
+
 class RefusedRequest final : public ActiveFault {
  public:
   using ActiveFault::ActiveFault;
@@ -25,9 +30,62 @@ class RefusedRequest final : public ActiveFault {
   Reply before_serving(const Request&) override {
     hit();
     heal_all();
-    return error_reply(http_status(Code::kInvalidState),
-                       {Code::kInvalidState, "The fault sweep refuses this request.", ""});
+    return refusal_reply();
   }
+};
+
+// The request and all its repetitions are refused for the fault's length.
+class LastingRefusal final : public ActiveFault {
+ public:
+  using ActiveFault::ActiveFault;
+
+  bool strikes(const Request& request) const override {
+    if (!has_hit()) return ActiveFault::strikes(request);
+    return record().until_ns == 0 && request.line == line_;
+  }
+
+  Reply before_serving(const Request& request) override {
+    if (has_hit()) {
+      count_action();
+      return before_serving_again(request);
+    }
+    line_ = request.line;
+    hit();
+    after(length(), [this] {
+      if (record().until_ns == 0) expire();
+      end();
+    });
+    return refusal_reply();
+  }
+
+  // Later refusals are slow, so that a tight loop gets through the time with few requests.
+  Reply before_serving_again(const Request&) override {
+    constexpr std::size_t kPromptRefusals = 200;
+    constexpr int kSlowRefusals = 195;
+    record().has_struck_retry = true;
+    Reply reply = refusal_reply();
+    if (++retries_ > kPromptRefusals) reply.delay = length() / kSlowRefusals;
+    return reply;
+  }
+
+  void before_other_action(const Request&) override {
+    if (has_hit()) count_action();
+  }
+  void finish() override { heal_all(); }
+
+ private:
+  void count_action() {
+    if (++actions_ == kMostRetriedActions) end();
+  }
+
+  void end() {
+    if (record().until_ns == 0) note("the request is no longer refused");
+    heal_all();
+  }
+
+  std::string line_;
+  std::size_t actions_ = 0;  // So many actions have followed the first refusal.
+  std::size_t retries_ = 0;  // This includes those under the same Request-Id.
 };
 
 // The command line asks several nodes, so all reads of the struck process fail. A monitor is right
@@ -79,6 +137,29 @@ class SlowAnswer final : public ActiveFault {
   void finish() override { heal_all(); }
 };
 
+// A program that neither ends nor sends another request meanwhile is waiting for the response.
+class StuckAnswer final : public ActiveFault {
+ public:
+  using ActiveFault::ActiveFault;
+
+  bool strikes(const Request& request) const override {
+    return !has_hit() && request.name == step().request.name;
+  }
+
+  Reply before_responding(const Request& request) override {
+    hit();
+    after(outlasting_length(), [this, request, requests = context_.run.requests] {
+      expire();
+      heal_all();
+      if (context_.run.requests == requests)
+        context_.run.long_waits.push_back({request, record().from_ns, record().expired_ns, true});
+    });
+    // The alarm has to ring before the program goes on.
+    return {.delay = outlasting_length() + std::chrono::milliseconds(1)};
+  }
+  void finish() override { heal_all(); }
+};
+
 class InterruptedProgram final : public ActiveFault {
  public:
   using ActiveFault::ActiveFault;
@@ -109,6 +190,10 @@ std::unique_ptr<ActiveFault> refuse_request(FaultContext& context, const Step& s
   return std::make_unique<RefusedRequest>(context, step);
 }
 
+std::unique_ptr<ActiveFault> keep_refusing(FaultContext& context, const Step& step) {
+  return std::make_unique<LastingRefusal>(context, step);
+}
+
 std::unique_ptr<ActiveFault> fail_read(FaultContext& context, const Step& step) {
   return std::make_unique<FailedRead>(context, step);
 }
@@ -119,6 +204,10 @@ std::unique_ptr<ActiveFault> lose_answer(FaultContext& context, const Step& step
 
 std::unique_ptr<ActiveFault> delay_answer(FaultContext& context, const Step& step) {
   return std::make_unique<SlowAnswer>(context, step);
+}
+
+std::unique_ptr<ActiveFault> withhold_answer(FaultContext& context, const Step& step) {
+  return std::make_unique<StuckAnswer>(context, step);
 }
 
 std::unique_ptr<ActiveFault> interrupt_program(FaultContext& context, const Step& step) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cluster/base/unicode.h"
+#include "cluster/state/resource_view.h"
 #include "tools/analysis/sweep/faults/active_fault.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
@@ -118,7 +119,10 @@ void RunFaults::intercept(const Interception& interception) {
     }
   }
   ActiveFault::Reply reply;
-  if (striking != nullptr && !ticket.is_retry) reply = striking->before_serving(request);
+  if (striking != nullptr) {
+    reply = ticket.is_retry ? striking->before_serving_again(request)
+                            : striking->before_serving(request);
+  }
   request.time_ns = context.clock.now().count();
 
   if (reply.message.empty()) {
@@ -163,6 +167,13 @@ void heal_lasting_faults(Client& client, const Run& run) {
         begin_start(directory, client.description(), *id, Start::kAsUsual, true);
       poll_until_true(patient, patient.limit(), [&] { return runs_service(directory, *id); });
       wait_until_booted(patient, node);
+    }
+    const auto witness = run.end ? witness_resource(run.end->cluster) : std::nullopt;
+    if (fault.effect == PerformedFault::Effect::kTakesWitness && witness) {
+      const std::string path = "/v1/objects/resource/" + percent_encoded(witness->name);
+      poll_until_true(patient, patient.limit(), [&] {
+        return enum_name_in(patient.get(path).as_object(), "state") != "Failed";
+      });
     }
     if (can_have_quorum(client)) wait_for_rest(patient);
   }

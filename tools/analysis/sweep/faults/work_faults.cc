@@ -13,17 +13,6 @@
 namespace failsim::cli::sweep {
 namespace {
 
-// Calls `ask`, and returns false if the cluster has no quorum to answer it.
-bool is_served(const std::function<void()>& ask) {
-  try {
-    ask();
-    return true;
-  } catch (const Failure& failure) {
-    if (!is_absence(failure)) throw;
-    return false;
-  }
-}
-
 // A property that the sweep changes for the duration of a fault.
 class BorrowedProperty {
  public:
@@ -146,7 +135,7 @@ class FailingMigrations : public HinderedWork {
     static const std::set<std::string> kMoves = {"migrate",  "moveGroup", "controlVm",
                                                  "vmMethod", "pauseNode", "resumeNode"};
     if (!failpoint_ || request.is_nested || !kMoves.contains(request.operation)) return;
-    if (!notice_hit() || is_moving()) return;
+    if (!notice_hit() || has_open_task(context_.client)) return;
     failpoint_.reset();
     heal_all();
   }
@@ -155,8 +144,9 @@ class FailingMigrations : public HinderedWork {
   void settle() override {
     HinderedWork::settle();
     if (!failpoint_) return;
-    poll_until_true(context_.patient, context_.patient.limit(),
-                    [this] { return !is_shutting_down(directory()) && !is_moving(); });
+    poll_until_true(context_.patient, context_.patient.limit(), [this] {
+      return !is_shutting_down(directory()) && !has_open_task(context_.client);
+    });
     if (!notice_hit() && can_have_quorum(context_.client)) wait_for_rest(context_.patient);
     notice_hit();
     heal_all();
@@ -184,15 +174,6 @@ class FailingMigrations : public HinderedWork {
     return has_hit();
   }
 
-  // Nothing moves without quorum.
-  bool is_moving() {
-    json::value tasks;
-    return is_served([&] {
-             tasks = context_.client.get("/v1/objects/task?select=kind&where=is_complete%3DFALSE");
-           }) &&
-           !tasks.as_array().empty();
-  }
-
   std::optional<std::uint64_t> failpoint_;
 };
 
@@ -213,7 +194,10 @@ class StuckMigrations final : public FailingMigrations {
     is_stuck_ = hold_migrations();
     if (!is_stuck_) return {};
     hit();
-    after(outlasting_length(), [this] { break_off(); });
+    after(outlasting_length(), [this] {
+      expire();
+      break_off();
+    });
     return {};
   }
   void finish() override { break_off(); }

@@ -19,6 +19,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     $request = [Net.Http.HttpRequestMessage]::new($Method, [uri]::new($Url, [ref] $Verbatim))
     $request.Headers.Add('Authorization', "Bearer $($Connection.Token)")
     if ($Method -ne 'GET') { $request.Headers.Add('Request-Id', $Id) }
+    if ($IsSwept) { $request.Headers.Add('User-Agent', 'failsim/powershell') }
     if ($IsSwept -and ($origin = Get-RequestOrigin)) { $request.Headers.Add('Request-Origin', $origin) }
     if ($Body.Count) { $request.Content = [Net.Http.StringContent]::new((ConvertTo-Json $Body -Compress -Depth 4)) }
     $sending = $Connection.Http.SendAsync($request)
