@@ -3,16 +3,19 @@
 The programs in maintenance/ are correct, and must pass complete sweeps. A mutant is one of them without one of its
 checks, waits or clean-ups. maintenance/README.md explains the comments that mark these.
 
-  mutants.py                  sweeps all programs and mutants, and requires that 90 % of the mutants are found
+  mutants.py                  sweeps all programs and mutants, and requires that 90 % of the faulty mutants are found
   mutants.py reboot           sweeps one program and its mutants
   mutants.py reboot/drain     sweeps one mutant; reboot/original is the program itself
+  mutants.py --jobs 2         runs two sweeps at once
 """
+import argparse
 import json
 import re
 import subprocess
 import sys
 import tempfile
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
@@ -23,6 +26,7 @@ LEAST_MUTANTS = 40
 LEAST_PERCENT_FOUND = 90
 # With a time limit of the user's own, a hang ends the sweep, too.
 UNTIL_FOUND = ("--fail-fast", "--timeout", "3h")
+WARNING_CHECKS = ("not retried", "no deadline", "second node")
 MARK = re.compile(r"  # (?:check|wait|clean-up): (?P<name>[a-z-]+)(?: `(?P<old>[^`]+)`(?: -> `(?P<new>[^`]+)`)?)?$")
 EMPTY_STATEMENTS = {".ps1": "", ".py": "pass", ".sh": ":"}
 
@@ -44,19 +48,31 @@ PROGRAMS = {
     "firmware": Program("flash-firmware.sh", "s2d-pair.yaml", (*COMMAND, "sh")),
 }
 
-# Each mutant that the sweep does not find needs an explanation here. It still counts as not found.
-SURVIVORS: dict[str, str] = {
-    "reboot/ping": "The mutant restarts a node just after another has died. The sweep excuses that until the cluster "
-                   "itself has noticed the death.",
-    "backup/deadline": "No fault keeps a VM from starting for ever, so the endless retry always succeeds.",
-    "backup/old-checkpoints": "The baseline keeps the old checkpoints, too, and that is a valid job.",
-    "evacuate/socket-timeout": "A slow answer arrives in the end. No fault leaves a connection open without one.",
-    "evacuate/migration-deadline": "A stuck migration fails after an hour, and the mutant then gives up safely.",
+# These mutants are faulty, and the sweep does not find them.
+SURVIVORS = {
+    "reboot/ping": "The mutant restarts a node just after another has died silently. The sweep excuses that until the "
+                   "cluster has noticed the death, or every program that trusts Get-ClusterNode would fail.",
+    "backup/old-checkpoints": "The baseline keeps the old checkpoints, too, so only a condition could demand more.",
     "evacuate/resume": "An error exit excuses a node that is still paused. The sweep lists it as unfinished.",
     "firmware/quorum": "The wait matters only without quorum, and then the sweep excuses a failed clean-up.",
-    "firmware/partner": "If the partner dies before or during the drain, the check of the drain stops the mutant. "
-                        "No case kills only the partner between the drain and the power cycle.",
+}
+# These mutants are not faulty, because another safeguard does the same job. The sweep must pass them.
+EQUIVALENT = {
     "firmware/joined": "A node can be resumed while it boots, and the wait for the repair also waits for the node.",
+}
+EXPLANATIONS = SURVIVORS | EQUIVALENT
+
+# A warning does not end a sweep. To save time, these mutants first get only some of the default kinds.
+FIRST_KINDS = {
+    "reboot/resume": "refused",
+    "backup/deadline": "refused,refused-again",
+    "backup/retry": "refused",
+    "backup/start": "refused",
+    "evacuate/balancer": "refused",
+    "evacuate/migration-deadline": "migration-stuck",
+    "evacuate/retry": "refused",
+    "evacuate/socket-timeout": "answer-stuck",
+    "firmware/retry": "refused",
 }
 
 
@@ -74,6 +90,10 @@ class Version:
     name: str
     program: Program
     text: str
+
+    @property
+    def is_original(self) -> bool:
+        return self.name.endswith("/original")
 
 
 def indentation(line: str) -> int:
@@ -128,7 +148,7 @@ def sweep(version: Version, *options: str) -> dict[str, Any]:
 
 def warnings_of_runs(result: dict[str, Any]) -> list[str]:
     return [f"{run['case']}: {left['text']}"
-            for run in result["runs"] for left in run["unfinished"] if left["check"] == "not retried"]
+            for run in result["runs"] for left in run["unfinished"] if left["check"] in WARNING_CHECKS]
 
 
 def signal_of(result: dict[str, Any]) -> tuple[Signal, str]:
@@ -146,8 +166,17 @@ def signal_of(result: dict[str, Any]) -> tuple[Signal, str]:
     return (Signal.WARNING, warnings[0]) if warnings else (Signal.NONE, "")
 
 
-def errors_of_original(version: Version) -> list[str]:
-    result = sweep(version)
+def deciding_sweep(version: Version) -> dict[str, Any]:
+    if version.is_original:
+        return sweep(version)
+    if version.name in FIRST_KINDS:
+        result = sweep(version, *UNTIL_FOUND, "--kinds", FIRST_KINDS[version.name])
+        if signal_of(result)[0] is not Signal.NONE:
+            return result
+    return sweep(version, *UNTIL_FOUND)
+
+
+def errors_of_original(version: Version, result: dict[str, Any]) -> list[str]:
     print(f"{version.name}: {result['passed']} of {len(result['runs'])} runs pass", flush=True)
     errors = [f"{run['case']}: {run['problems']}" for run in result["runs"] if run["verdict"] != "pass"]
     errors += [warning["text"] for warning in result["warnings"]] + warnings_of_runs(result)
@@ -160,34 +189,53 @@ def select(names: list[str]) -> list[Version]:
     versions = [version for name, program in PROGRAMS.items() for version in versions_of(name, program)]
     known = {version.name for version in versions}
     assert len(known) == len(versions), "Two marks have the same name."
-    if unknown := {*names, *SURVIVORS} - known - set(PROGRAMS):
+    if unknown := {*names, *EXPLANATIONS, *FIRST_KINDS} - known - set(PROGRAMS):
         sys.exit(f"Unknown: {', '.join(sorted(unknown))}. The versions are: {', '.join(sorted(known))}.")
     return [version for version in versions if not names or {version.name, version.name.split("/")[0]} & set(names)]
 
 
-def main(names: list[str]) -> None:
+def ratio(found: int, total: int, noun: str) -> str:
+    return f"{found} of {total} {noun}" + (f" ({100 * found / total:.1f} %)" if total else "")
+
+
+def main(names: list[str], jobs: int) -> None:
     errors: list[str] = []
     counts: Counter[Signal] = Counter()
-    for version in select(names):
-        if version.name.endswith("/original"):
-            errors += errors_of_original(version)
-            continue
-        signal, text = signal_of(sweep(version, *UNTIL_FOUND))
-        counts[signal] += 1
-        print(f"{version.name}: {signal.value}: {text or SURVIVORS.get(version.name, '')}", flush=True)
-        if signal is Signal.NONE and version.name not in SURVIVORS:
-            errors.append(f"{version.name} has survived, and SURVIVORS does not explain why.")
-        if signal is not Signal.NONE and version.name in SURVIVORS:
-            errors.append(f"{version.name} was found, so remove it from SURVIVORS.")
+    equivalent = 0
+    versions = select(names)
+    with ThreadPoolExecutor(jobs) as pool:
+        for version, result in zip(versions, pool.map(deciding_sweep, versions)):
+            name = version.name
+            if version.is_original:
+                errors += errors_of_original(version, result)
+                continue
+            signal, text = signal_of(result)
+            if signal is Signal.NONE and name in EQUIVALENT:
+                equivalent += 1
+                print(f"{name}: equivalent: {EQUIVALENT[name]}", flush=True)
+                continue
+            counts[signal] += 1
+            print(f"{name}: {signal.value}: {text or SURVIVORS.get(name, '')}", flush=True)
+            if signal is Signal.NONE and name not in SURVIVORS:
+                errors.append(f"{name} has survived, and SURVIVORS does not explain why.")
+            if signal is not Signal.NONE and name in EXPLANATIONS:
+                errors.append(f"{name} was found, although SURVIVORS or EQUIVALENT lists it.")
 
-    total = counts.total()
-    found = total - counts[Signal.NONE]
-    print(f"Found {found} of {total} mutants ({', '.join(f'{signal.value}: {counts[signal]}' for signal in Signal)}).")
-    if not names and (total < LEAST_MUTANTS or 100 * found < LEAST_PERCENT_FOUND * total):
-        errors.append(f"The sweep must find {LEAST_PERCENT_FOUND} % of at least {LEAST_MUTANTS} mutants.")
+    faulty = counts.total()
+    found = faulty - counts[Signal.NONE]
+    print(", ".join(f"{signal.value}: {counts[signal]}" for signal in Signal) + f", equivalent: {equivalent}")
+    print(f"Found {ratio(found, faulty + equivalent, 'mutants')}, and {ratio(found, faulty, 'faulty mutants')}.")
+    if not names and (faulty < LEAST_MUTANTS or 100 * found < LEAST_PERCENT_FOUND * faulty):
+        errors.append(f"The sweep must find {LEAST_PERCENT_FOUND} % of at least {LEAST_MUTANTS} faulty mutants.")
     if errors:
         sys.exit("\n".join(errors))
 
 
 if __name__ == "__main__":
-    main(sys.argv[1:])
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("names", nargs="*", metavar="NAME")
+    parser.add_argument("--jobs", type=int, default=1)
+    arguments = parser.parse_args()
+    if arguments.jobs < 1:
+        parser.error("--jobs must be at least 1.")
+    main(arguments.names, arguments.jobs)
