@@ -31,9 +31,10 @@ CONTINUES = r"""param([switch] $Resume)
     try { Set-Content state 1; Restart-Computer -Force; Start-Sleep 3600 } finally { Remove-Item state }"""
 
 
-def children_of(parent):
-    listed = subprocess.run(["pgrep", "-P", str(parent)], capture_output=True, check=False)
-    return [int(word) for word in listed.stdout.split()]
+def workers_below(parent):
+    for child in subprocess.run(["pgrep", "-P", str(parent)], capture_output=True, check=False).stdout.split():
+        is_worker = pathlib.Path(f"/proc/{int(child)}/cmdline").read_bytes().endswith(b"\0script\0")
+        yield from [int(child)] if is_worker else workers_below(int(child))
 
 
 class ScriptTest(unittest.TestCase):
@@ -67,6 +68,9 @@ class Quick(ScriptTest):
             Expect { [Security.Principal.WindowsIdentity]::GetCurrent().IsAuthenticated }
             $places = 'env:LEFT', "$env:TEMP\left", 'left', 'HKLM:\SOFTWARE\Left'
             Expect { $true -notin (Test-Path $places) -and (Step-Own) -eq 1 -and -not $global:left }
+            class Counter { static [int] $Runs }
+            Expect { ++[Counter]::Runs -eq 1 -and (Start-ThreadJob { } | Wait-Job).Id -eq 1 }
+            Expect { [int] (Measure-Command { ping -n 6 127.0.0.1; Test-Connection HV02 }).TotalSeconds -eq 8 }
             $global:left = New-Item $places -Value 1
             if ($isRefused) { try { Read-Host 'Go on?' } finally { while ($true) { Start-Sleep 1 } } }
             Resume-ClusterNode HV01 -ErrorAction Ignore | Out-Null
@@ -80,11 +84,14 @@ class Quick(ScriptTest):
         self.assertFalse((self.folder / "left").exists())
 
     def test_script_continues_in_its_startup_task(self):
-        options = "--run-on", "HV03", "--kinds", "node-returns-late,node-never-returns"
-        runs = self.result("fault sweep", CONTINUES.replace("DELAY", "PT2M"), *options)["runs"]
+        options = ("--run-on", "HV03", "--only", "announceShutdown/HV03:source-dies-before",
+                   "--only", "restartNode/HV03:node-never-returns")
+        result = self.result("fault sweep", CONTINUES.replace("DELAY", "PT2M"), *options)
+        runs = result["runs"]
+        self.assertEqual(result["warnings"], [])
         self.assertEqual(
             {run["kind"]: (run["outcome"], run["exit"], run["exact_time"]) for run in runs},
-            {"node-returns-late": ("done", 0, True), "node-never-returns": ("gave-up", None, True)}, runs)
+            {"source-dies-before": ("done", 0, True), "node-never-returns": ("gave-up", None, True)}, runs)
         output = (self.folder / "runs/latest/baseline.txt").read_text()
         self.assertIn(r"HV03 continues in C:\Windows\System32.", output)
 
@@ -157,19 +164,27 @@ class Deep(ScriptTest):
         self.assertEqual(runs[0]["verdict"], "inconclusive")
         self.assertNotIn("createGroup/c", (self.folder / runs[1]["request_log"]).read_text())
         self.assertIn("createGroup/c", (self.folder / runs[2]["request_log"]).read_text())
-        self.assertEqual(self.failsim("run", "exit 256").returncode, 1)
+
+    def test_only_a_terminating_error_or_exit_fails_a_file(self):
+        (self.folder / "fails.ps1").write_text("""[CmdletBinding()] param([string] $Method)
+            if ($Method -ne 'WriteError') { $null = hostname }
+            $PSCmdlet.$Method([Management.Automation.ErrorRecord]::new([Exception] 'No.', 'No', 0, 1))""")
+        script = """$codes = 'WriteError', 'ThrowTerminatingError' | % { powershell -File fails.ps1 $_; $LASTEXITCODE }
+            "The codes are $codes."; exit 256"""
+        ended = self.failsim("run", script)
+        self.assertIn("The codes are 0 1.", ended.stdout)
+        self.assertEqual(ended.returncode, 1)
 
     def test_dead_worker_is_replaced(self):
         (self.folder / "a.ps1").write_text("Add-ClusterGroup a -ErrorAction Stop")
         signals = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         os.mkfifo(signals / "gate")
         # The check of the first run waits until this test has killed the worker.
-        check = f"cd '{signals}' && if [ -p gate ]; then cat gate && rm gate; fi"
+        check = f"cd '{signals}' && if [ -p gate ]; then read line <gate; rm gate; fi"
         words = "failsim fault sweep --script a.ps1 --kinds refused --jobs 1 --output json --check".split()
         with subprocess.Popen([*words, check], cwd=self.folder, stdout=subprocess.PIPE) as sweep:
             with open(signals / "gate", "wb"):
-                (worker,) = (child for child in children_of(sweep.pid)
-                             if pathlib.Path(f"/proc/{child}/cmdline").read_bytes().endswith(b"\0script\0"))
+                (worker,) = workers_below(sweep.pid)
                 os.kill(worker, signal.SIGKILL)
             self.assertEqual([run["outcome"] for run in json.load(sweep.stdout)["runs"]], ["gave-up"])
 

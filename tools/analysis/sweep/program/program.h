@@ -66,6 +66,8 @@ struct ProgramEnd {
   std::vector<std::string> errors;
   std::vector<std::string> warnings;
   std::vector<std::string> not_simulated;  // An example is "cmdlet Get-ADUser".
+  // These nodes have booted, and a script has continued in their start-up tasks.
+  std::vector<std::string> continued_on;
 };
 
 struct ProgramStart {

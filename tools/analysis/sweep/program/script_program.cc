@@ -50,6 +50,7 @@ class ScriptCopy : public RunningCopy {
     is_over_ = is_last(message);
     if (message.contains("output")) {
       end.output += plain(message.at("output"));
+      if (message.contains("booted")) end.continued_on.push_back(plain(message.at("booted")));
     } else if (message.contains("prompt")) {
       answer(plain(message.at("prompt")), message.at("is_stuck").as_bool(), end);
     } else {

@@ -9,6 +9,7 @@
 //   {answer}                       This answers a prompt.
 //   {stop}                         This ends the run, unless it has ended already.
 //
+// The {output} that announces a start-up task names its node in `booted`.
 // {error, status} can replace a reply or the end of a run.
 #pragma once
 

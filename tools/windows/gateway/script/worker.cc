@@ -188,7 +188,8 @@ class ScriptServer {
       if (!task) task = tasks_->await_next(sweep.descriptor());
       if (!task) return end_without_task(sweep);
       sweep.send(
-          {{"output", "failsim: " + task->computer.name +
+          {{"booted", task->computer.name},
+           {"output", "failsim: " + task->computer.name +
                           " has booted, and runs the start-up task '" + task->name + "'.\n"}});
       json::object order = order_for(task->computer, copy);
       order["task"] = task->xml;

@@ -7,10 +7,11 @@ function Test-Connection {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName,
         [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet, [Alias('Size')] [int] $BufferSize = 32,
-        [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay, [int] $TimeoutSeconds)
+        [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay = 1, [int] $TimeoutSeconds)
     foreach ($computer in $ComputerName) {
         Invoke-Step $PSCmdlet {
             $found = Find-Host $computer
+            if ($env:FAILSIM_CLOCK -and $Count -gt 1) { Start-Sleep (($Count - 1) * $Delay) }  # The time is virtual.
             if ($Quiet) { return $found -and $found.Answers }
             if (-not $found -or -not $found.Answers) { $null = Find-Computer $computer }  # It throws the reason.
             foreach ($ping in 1..$Count) {

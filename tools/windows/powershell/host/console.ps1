@@ -74,6 +74,8 @@ class JobConsole : PSHostUserInterface {
 
     hidden [void] Note([Collections.Generic.List[string]] $messages, [string] $text) {
         if (-not $this.IsAttached -or $messages.Count -ge 100) { return }
+        # The errors of a script that is being stopped are not its own.
+        if ([AppDomain]::CurrentDomain.GetData('Failsim.Interruption').IsCompleted) { return }
         $messages.Add([regex]::Match($text, '\S[^\r\n]{0,500}').Value)
     }
 

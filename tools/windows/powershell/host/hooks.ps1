@@ -5,7 +5,7 @@ using namespace System.Management.Automation
 $Hooks = [Collections.Generic.Dictionary[string, scriptblock[]]]::new([StringComparer]::OrdinalIgnoreCase)
 $ExtendedTypes = [Collections.Generic.List[Runspaces.TypeData]]::new()
 # A job stands for Windows PowerShell, so it meets this requirement.
-$DesktopRequirement = '(?m)^([ \t]*#requires .*-PSEdition[ \t''"]+)Desktop'
+$DesktopRequirement = '(?<![^\r\n])([ \t]*#requires .*-PSEdition[ \t''"]+)Desktop'
 
 # $Block gets the CommandLookupEventArgs each time that one of the commands is about to run. An extension such as .htm
 # stands for all such files.

@@ -44,7 +44,10 @@ function ConvertTo-Call([hashtable] $Job, [bool] $HasInput) {
         "$name`$args[$($values.Count)]"
         $values.Add($value)
     }
-    "$($HasInput ? '$input | ' : '')& `$args[0] $words`nif (-not `$?) { exit (`$LASTEXITCODE ?? 1) }", $values
+    # $? is false after `exit 1`, a terminating error and $PSCmdlet.WriteError. Only the second skips the end block.
+    $ending = '| & { process { , $_ } end { $global:FailsimHasEnded = $true } }' +
+        '; if (-not $?) { exit ($FailsimHasEnded ? [int] $LASTEXITCODE : 1) }'
+    "$($HasInput ? '$input | ' : '')& `$args[0] $words $ending", $values
 }
 
 # The end of a job's pipeline. Out-Host holds a table back until its input ends, and `exit` or a terminating error skips

@@ -20,6 +20,18 @@ function Invoke-StartupTask([hashtable] $Session, [hashtable] $Job) {
     Invoke-AttachedJob $Session ($task.Job + @{ environment = $Job.environment; interruption = $Job.interruption })
 }
 
+# Resets the static state of PowerShell and .NET that scripts commonly change.
+function Reset-StaticState {
+    [Console]::OutputEncoding, [Net.ServicePointManager]::SecurityProtocol = $FirstEncoding, 'SystemDefault'
+    [Management.Automation.Job].GetField('s_jobIdSeed', 'NonPublic, Static').SetValue($null, 0)
+    # A class keeps its static properties while PowerShell has its file compiled. A key has the path and the text.
+    $compiled = [scriptblock].GetField('s_cachedScripts', 'NonPublic, Static').GetValue($null)
+    $keys = @(foreach ($key in $compiled.get_Keys()) { if ($key.Item1 -notlike '/failsim/*') { $key } })
+    if ($keys -and $keys.Item2 -match '\bstatic\b') {
+        foreach ($key in $keys) { $null = $compiled.TryRemove($key, [ref] $null) }
+    }
+}
+
 # Returns false if the run has left something that only the end of this process removes.
 function Clear-Process([hashtable] $Session) {
     foreach ($runspace in Get-Runspace) {
@@ -27,6 +39,7 @@ function Clear-Process([hashtable] $Session) {
         if ($runspace.RunspaceAvailability -eq 'Busy') { return $false }
         $runspace.Dispose()
     }
+    Reset-StaticState
     # The sandbox has a first process of its own.
     [Diagnostics.Process]::GetProcesses().Count -le 2 -and (Get-SharedState) -ceq $SharedState
 }
@@ -35,7 +48,7 @@ function Clear-Process([hashtable] $Session) {
 function Get-SharedState {
     $accelerators = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators')
     $data = [AppContext].GetField('s_dataStore', 'NonPublic, Static').GetValue($null)
-    @($accelerators::Get.get_Count(), [cultureinfo]::DefaultThreadCurrentCulture) +
+    @($accelerators::Get.get_Count(), [cultureinfo]::DefaultThreadCurrentCulture) + @($PSVersionTable.get_Values()) +
         @($data.get_Keys() -notlike 'Failsim.*') +
         @([IO.Directory]::GetFileSystemEntries('/tmp') -notmatch '^/tmp/(\.dotnet|cache|config|data|CoreFx)') -join ' '
 }
@@ -45,7 +58,7 @@ $writer = [IO.StreamWriter]::new((Open-Output Write), [Text.UTF8Encoding]::new($
 $writer.AutoFlush = $true
 $terminal, $interruptions = [IO.TextWriter]::Synchronized($writer), (Open-Output Read)
 $session = Open-Session
-$SharedState = Get-SharedState
+$SharedState, $FirstEncoding = (Get-SharedState), [Console]::OutputEncoding
 
 do {
     $job = Use-Channel {

@@ -63,7 +63,7 @@ $Builtins.ipconfig = {
         })
 }
 
-# No packet is sent, so the tool returns at once.
+# No packet is sent, so the tool takes only virtual time. Some scripts use it to sleep.
 $Builtins.ping = {
     param([string] $arguments)
     $given = Split-Option ping $arguments '4' 'n', 'w'
@@ -76,6 +76,8 @@ $Builtins.ping = {
         $message = "Ping request could not find host $($given.Operands[0]). Please check the name and try again."
         return New-Printed $message 1
     }
+    $timeoutMs = $found.Answers ? 0 : ($given.Options['w'] ?? 4000) -as [uint32]
+    if ($env:FAILSIM_CLOCK) { Start-Sleep ($count - 1 + $count * $timeoutMs / 1000) }
     $reply, $received = $found.Answers ?
         ("Reply from $($found.Address): bytes=32 time<1ms TTL=128", $count) : ('Request timed out.', 0)
     $lines = @(

@@ -53,6 +53,10 @@ function Read-Message([hashtable] $Channel) {
 # Sends a message, and returns the reply. A sweep that has ended the run stops the script instead.
 function Request-Reply([hashtable] $Question) {
     $reply = Use-Channel { param([hashtable] $channel) Write-Message $channel $Question; Read-Message $channel }
-    if ($reply -and $reply['stop']) { throw [Management.Automation.PipelineStoppedException]::new() }
+    if ($reply -and $reply['stop']) {
+        # The sweep has sent the interruption first, and the host must see it before any error.
+        [AppDomain]::CurrentDomain.GetData('Failsim.Interruption')?.Wait()
+        throw [Management.Automation.PipelineStoppedException]::new()
+    }
     $reply
 }
