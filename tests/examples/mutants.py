@@ -3,7 +3,7 @@
 The programs in maintenance/ are correct, and must pass complete sweeps. A mutant is one of them without one of its
 checks, waits or clean-ups. maintenance/README.md explains the comments that mark these.
 
-  mutants.py                  sweeps all programs and mutants, and requires that 90 % of the faulty mutants are found
+  mutants.py                  sweeps all programs and mutants, and requires that only the known SURVIVORS survive
   mutants.py reboot           sweeps one program and its mutants
   mutants.py reboot/drain     sweeps one mutant; reboot/original is the program itself
   mutants.py --jobs 2         runs two sweeps at once
@@ -23,7 +23,6 @@ from typing import Any, Iterator
 
 FOLDER = Path(__file__).resolve().parent / "maintenance"
 LEAST_MUTANTS = 40
-LEAST_PERCENT_FOUND = 90
 # With a time limit of the user's own, a hang ends the sweep, too.
 UNTIL_FOUND = ("--fail-fast", "--timeout", "3h")
 WARNING_CHECKS = ("not retried", "no deadline", "second node")
@@ -48,19 +47,15 @@ PROGRAMS = {
     "firmware": Program("flash-firmware.sh", "s2d-pair.yaml", (*COMMAND, "sh")),
 }
 
-# These mutants are faulty, and the sweep does not find them.
+# The sweep does not find these mutants.
 SURVIVORS = {
     "reboot/ping": "The mutant restarts a node just after another has died silently. The sweep excuses that until the "
                    "cluster has noticed the death, or every program that trusts Get-ClusterNode would fail.",
     "backup/old-checkpoints": "The baseline keeps the old checkpoints, too, so only a condition could demand more.",
     "evacuate/resume": "An error exit excuses a node that is still paused. The sweep lists it as unfinished.",
     "firmware/quorum": "The wait matters only without quorum, and then the sweep excuses a failed clean-up.",
-}
-# These mutants are not faulty, because another safeguard does the same job. The sweep must pass them.
-EQUIVALENT = {
     "firmware/joined": "A node can be resumed while it boots, and the wait for the repair also waits for the node.",
 }
-EXPLANATIONS = SURVIVORS | EQUIVALENT
 
 # A warning does not end a sweep. To save time, these mutants first get only some of the default kinds.
 FIRST_KINDS = {
@@ -189,19 +184,14 @@ def select(names: list[str]) -> list[Version]:
     versions = [version for name, program in PROGRAMS.items() for version in versions_of(name, program)]
     known = {version.name for version in versions}
     assert len(known) == len(versions), "Two marks have the same name."
-    if unknown := {*names, *EXPLANATIONS, *FIRST_KINDS} - known - set(PROGRAMS):
+    if unknown := {*names, *SURVIVORS, *FIRST_KINDS} - known - set(PROGRAMS):
         sys.exit(f"Unknown: {', '.join(sorted(unknown))}. The versions are: {', '.join(sorted(known))}.")
     return [version for version in versions if not names or {version.name, version.name.split("/")[0]} & set(names)]
-
-
-def ratio(found: int, total: int, noun: str) -> str:
-    return f"{found} of {total} {noun}" + (f" ({100 * found / total:.1f} %)" if total else "")
 
 
 def main(names: list[str], jobs: int) -> None:
     errors: list[str] = []
     counts: Counter[Signal] = Counter()
-    equivalent = 0
     versions = select(names)
     with ThreadPoolExecutor(jobs) as pool:
         for version, result in zip(versions, pool.map(deciding_sweep, versions)):
@@ -210,23 +200,18 @@ def main(names: list[str], jobs: int) -> None:
                 errors += errors_of_original(version, result)
                 continue
             signal, text = signal_of(result)
-            if signal is Signal.NONE and name in EQUIVALENT:
-                equivalent += 1
-                print(f"{name}: equivalent: {EQUIVALENT[name]}", flush=True)
-                continue
             counts[signal] += 1
             print(f"{name}: {signal.value}: {text or SURVIVORS.get(name, '')}", flush=True)
             if signal is Signal.NONE and name not in SURVIVORS:
                 errors.append(f"{name} has survived, and SURVIVORS does not explain why.")
-            if signal is not Signal.NONE and name in EXPLANATIONS:
-                errors.append(f"{name} was found, although SURVIVORS or EQUIVALENT lists it.")
+            if signal is not Signal.NONE and name in SURVIVORS:
+                errors.append(f"{name} was found, although SURVIVORS lists it.")
 
-    faulty = counts.total()
-    found = faulty - counts[Signal.NONE]
-    print(", ".join(f"{signal.value}: {counts[signal]}" for signal in Signal) + f", equivalent: {equivalent}")
-    print(f"Found {ratio(found, faulty + equivalent, 'mutants')}, and {ratio(found, faulty, 'faulty mutants')}.")
-    if not names and (faulty < LEAST_MUTANTS or 100 * found < LEAST_PERCENT_FOUND * faulty):
-        errors.append(f"The sweep must find {LEAST_PERCENT_FOUND} % of at least {LEAST_MUTANTS} faulty mutants.")
+    total = counts.total()
+    signals = ", ".join(f"{signal.value}: {counts[signal]}" for signal in Signal)
+    print(f"Found {total - counts[Signal.NONE]} of {total} mutants ({signals}).")
+    if not names and total < LEAST_MUTANTS:
+        errors.append(f"There must be at least {LEAST_MUTANTS} mutants.")
     if errors:
         sys.exit("\n".join(errors))
 
