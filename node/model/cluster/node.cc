@@ -184,7 +184,7 @@ constexpr Property kNodeProperties[] = {
      windows_node_version},
     {{.json = "booted"},
      or_null(kTime),
-     "When the latest process of the node joined the cluster.",
+     "When the computer last booted or, if that is unknown, when the node last joined the cluster.",
      boot_time},
     constant({.json = "service_pack", .cmdlet = "CSDVersion"}, kText, ""),
     constant({.json = "needs_prevent_quorum", .cmdlet = "NeedsPreventQuorum"}, kUint32, "0"),

@@ -95,7 +95,7 @@ constexpr Property kOperatingSystemProperties[] = {
      }},
     {{.wmi = "LastBootUpTime"},
      or_null(kTime),
-     "When the node last joined the cluster.",
+     "When the computer last booted or, if that is unknown, when the node last joined the cluster.",
      boot_time},
     {{.wmi = "TotalVisibleMemorySize"},
      kUint64,

@@ -54,12 +54,16 @@ std::string states_announced(const PageCells& row) {
   return states;
 }
 
-TEST(VmPage, EveryStateIsReachedInItsScenarioButInvalid) {
+TEST(VmPage, EveryStateIsReachedInItsScenario) {
   const std::vector<PageCells> rows = rows_under("VMVMState");
   ASSERT_EQ(rows.size(), kVmStateCount);
   for (const PageCells& row : rows) {
+    if (row[1] == "Invalid") {  // This state is only shown, and never stored.
+      EXPECT_NE(file_of_row(row, "scenario.yaml").find(".state == Invalid"), std::string::npos);
+      continue;
+    }
     const std::string events = file_of_row(row, "events.expected");
-    const std::string shown = row[1] == "Invalid" ? "vm-deleted" : " " + row[1] + " ->";
+    const std::string shown = " " + row[1] + " ->";
     const bool is_announced = states_announced(row).find(row[1] + ",") != std::string::npos;
     EXPECT_TRUE(is_announced || events.find(shown) != std::string::npos) << row[1];
   }

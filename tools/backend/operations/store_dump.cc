@@ -17,7 +17,8 @@ Recording dump_store(const ClusterDirectory& directory, NodeId node, const fs::p
     command_supervisor(directory,
                        {{"command", "dump"}, {"node", node_name(node)}, {"file", file.string()}});
   } else {
-    fail(Code::kConnectionRefused, "The virtual cluster has stopped, and has kept nothing.",
+    fail(Code::kConnectionRefused,
+         "The virtual cluster has stopped, and has kept nothing but its logs and events.",
          "Start a new one with: failsim up --on virtual --detach");
   }
   auto content = Recording::read(file.string());

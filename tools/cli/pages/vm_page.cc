@@ -27,9 +27,9 @@ struct Cause {
 
 // Indexed by the number of the state.
 constexpr std::array<Cause, kVmStateCount> kCausesOfStates = {{
-    {"As in Virtual Server, an existing VM is never in the state `Invalid`. A deleted VM has no "
-     "state.",
-     "vm-deleted-with-what-depends-on-it"},
+    {"The cluster cannot tell whether the VM runs: its owner node is absent after a cold start, or "
+     "the VM is not clustered and its node is unreachable.",
+     "cold-start-waits-for-a-lease"},
     {"The VM was created, turned off or shut down.", "vm-every-method"},
     {"The VM was saved. When a save finishes, the event reports the state `TurnedOff` instead of "
      "`Saved`.",
