@@ -2,6 +2,8 @@
 
 #include "tools/base/errors.h"
 #include "tools/dev/benchmark/compare.h"
+#include "tools/dev/benchmark/page.h"
+#include "tools/dev/benchmark/page_figures.h"
 #include "tools/dev/benchmark/statistics.h"
 
 namespace failsim::bench {
@@ -58,9 +60,30 @@ TEST(BenchCompare, ReadsResultsWithoutRunsAndRefusesWhatIsNone) {
   }
 }
 
-TEST(BenchStatistics, TheExponentOfAPowerIsFound) {
-  EXPECT_NEAR(fitted_exponent({3, 8, 64}, {5 * 9, 5 * 64, 5 * 4096}), 2, 1e-9);
-  EXPECT_NEAR(fitted_exponent({10, 100}, {7, 7}), 0, 1e-9);
+TEST(BenchPage, ShowsTheMedianItsRangeAndTheChosenPeer) {
+  Report report;
+  report.begin("writes");
+  for (const Peer& peer : {Peer{"limit", 1}, Peer{"etcd 3.4", 1000}, Peer{"other", 2}}) {
+    report.add("1 writer, at the leader", "rate", {99.44, 1234.4, 1e6}, "writes/s", peer);
+  }
+  EXPECT_EQ(page_tables(rows_in(to_json(report.rows()), "result.json")).markdown,
+            "\n## As a test fixture\n\n| measurement | result | benchmark |\n|---|---|---|\n"
+            "| replicated writes with one client | 1,234 writes/s (99.4 to 1,000,000), "
+            "1.23 times that of etcd 3.4 | `writes` |\n");
+}
+
+TEST(BenchPage, NamesTheFiguresThatAResultLacks) {
+  Report report;
+  report_machine(report);
+  for (const PageSection& section : kPageSections) {
+    for (const PageFigure& figure : section.figures) {
+      report.begin(figure.bench);
+      if (figure.bench != "incidents") report.add(figure.of, figure.metric, 1, "s");
+    }
+  }
+  const PageTables tables = page_tables(report.rows());
+  EXPECT_TRUE(tables.markdown.starts_with("The figures come from one run on "));
+  EXPECT_EQ(tables.missing, std::vector<std::string>{"incidents: 10000 events: account_p50"});
 }
 
 TEST(BenchStatistics, TheSpreadIsAShareOfTheMedian) {

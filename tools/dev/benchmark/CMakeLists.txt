@@ -7,7 +7,7 @@ add_library(bench_lib STATIC EXCLUDE_FROM_ALL
 target_link_libraries(bench_lib PUBLIC hypervisor project_options)
 
 # Figures: what is said about them, how they are written, and how two results differ.
-add_library(bench_figures STATIC compare.cc report.cc statistics.cc)
+add_library(bench_figures STATIC compare.cc page.cc report.cc statistics.cc)
 target_link_libraries(bench_figures PUBLIC failsim_cli project_options)
 
 # What a node process holds; also looked at by the end-to-end tests.
@@ -20,46 +20,35 @@ target_link_libraries(failsim-mover PRIVATE bench_lib)
 # The benchmarks, which run the executables beside them. Only tools/bench and tools/soak build them.
 add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   busy_world.cc
-  cancel.cc
+  catalog.cc
   cleanup.cc
   command.cc
-  curves.cc
   downtime.cc
   etcd_peer.cc
   event_follower.cc
   failover.cc
-  guest_watch.cc
   http_load.cc
   idle.cc
   import.cc
   incidents.cc
   journals.cc
-  kills.cc
-  log.cc
   migration.cc
   migration_series.cc
-  migrations.cc
   own_network.cc
   pacemaker_peer.cc
-  parallel.cc
-  placement.cc
   process_figures.cc
   qemu_peer.cc
   reads.cc
-  rewriting.cc
   scripted.cc
   search.cc
   soak.cc
   startup.cc
-  suspicions.cc
   sweep.cc
   test_cluster.cc
   virtual.cc
   whatif.cc
-  write_ledger.cc
   writes.cc)
-target_link_libraries(benchmarks PUBLIC bench_lib bench_figures leftovers matrix whatif_trial sim node_lib
-  RocksDB::rocksdb-shared)
+target_link_libraries(benchmarks PUBLIC bench_lib bench_figures leftovers matrix whatif_trial sim node_lib)
 set_property(SOURCE scripted.cc sweep.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")
 set_property(SOURCE search.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

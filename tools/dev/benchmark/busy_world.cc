@@ -124,27 +124,6 @@ void BusyWorld::write(std::uint32_t count) {
   });
 }
 
-void BusyWorld::drain(NodeId node) {
-  ask_each(1, [node](std::uint32_t) {
-    pb::Request request;
-    request.mutable_pause_node()->set_node(node);
-    request.mutable_pause_node()->set_drain(true);
-    return request;
-  });
-  const auto is_empty = [this, node] {
-    return world_.furthest()->state().count_groups_on(node) == 0;
-  };
-  if (!world_.run_until(is_empty, kHour)) throw std::runtime_error("The drain does not end.");
-}
-
-void BusyWorld::resume(NodeId node) {
-  ask_each(1, [node](std::uint32_t) {
-    pb::Request request;
-    request.mutable_resume_node()->set_node(node);
-    return request;
-  });
-}
-
 void BusyWorld::keep_migrating(std::uint32_t movers, Duration rest) {
   for (std::uint32_t mover = 0; mover < movers; ++mover) migrate(rest);
 }

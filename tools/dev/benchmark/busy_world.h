@@ -1,5 +1,5 @@
-// A simulated cluster under load, for benchmarks: it has modelled VMs, clients that keep it busy,
-// and all checkers enabled. Its members are configured like those of real node processes.
+// A simulated cluster under load, for benchmarks and tests: it has modelled VMs, clients that keep
+// it busy, and all checkers enabled. Its members are configured like those of real node processes.
 #pragma once
 
 #include <cstdint>
@@ -22,13 +22,8 @@ class BusyWorld {
 
   // Creates VMs of 64 MiB, spread over the nodes. Returns when they are running.
   void create(std::uint32_t vms);
-  // Waits until every VM runs on a running node.
-  void await_guests();
   // Writes a property `count` times, 64 at a time. Returns when all writes are acknowledged.
   void write(std::uint32_t count);
-  // Drains the node. Returns when its last VM has left.
-  void drain(NodeId node);
-  void resume(NodeId node);
   // Keeps migrating one VM after another to the next node, with `movers` migrations in parallel and
   // a pause of `rest` after each.
   void keep_migrating(std::uint32_t movers, Duration rest = 0);
@@ -41,6 +36,8 @@ class BusyWorld {
   void ask(NodeId node, pb::Request request, sim::Process::Replied replied);
   void ask_each(std::uint32_t count, const Make& make);
   void create_more(std::uint32_t vms);
+  // Waits until every VM runs on a running node.
+  void await_guests();
   void migrate(Duration rest);
   void await_job(NodeId asked, TaskId job, Duration rest);
 

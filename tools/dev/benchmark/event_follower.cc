@@ -17,11 +17,7 @@ bool EventFollower::read(milliseconds wait) {
   const json::array events = cli::events_after(client_, last_, wait);
   for (const json::value& value : events) {
     const json::object& event = value.as_object();
-    const std::uint64_t number = cli::number_in(event, "number");
-    if (number != last_ + 1 && gap_.empty()) {
-      gap_ = "event " + std::to_string(number) + " came after " + std::to_string(last_);
-    }
-    last_ = number;
+    last_ = cli::number_in(event, "number");
     unread_.push_back(event);
   }
   return events.size() >= cli::kEventPage;

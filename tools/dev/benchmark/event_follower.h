@@ -24,8 +24,6 @@ class EventFollower {
   // The next event that fits, or nothing within the limit; those before it are passed over.
   std::optional<json::object> wait_for(const std::function<bool(const json::object&)>& fits,
                                        std::chrono::milliseconds limit);
-  // Events are numbered without gaps; what was wrong with that, or nothing.
-  const std::string& gap() const { return gap_; }
 
  private:
   // The next page of events; more than a page may wait.
@@ -34,7 +32,6 @@ class EventFollower {
   cli::Client client_;
   std::uint64_t last_ = 0;
   std::deque<json::object> unread_;
-  std::string gap_;
 };
 
 // When it happened, by the wall clock of the node that proposed it: milliseconds since 1970.

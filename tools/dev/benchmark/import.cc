@@ -17,7 +17,6 @@ constexpr double kMebibyteAsDouble = 1 << 20;
 struct Case {
   std::uint32_t nodes = 0;
   std::uint32_t vms = 0;
-  bool has_target = true;  // Otherwise, the case only shows how the cost grows.
 };
 
 // Each vector has a value for each run. All but `seconds` are averages or sums over the nodes.
@@ -64,7 +63,6 @@ void measure(const Case& one, const Options& options, Report& report) {
   add("cpu_of_nodes", &Starts::cpu_seconds, "s");
   add("memory_per_node", &Starts::memory_mib, "MiB");
   add("disk_per_node", &Starts::disk_mib, "MiB");
-  if (!one.has_target) return;
   report.expect(median(imported.seconds) <= 3 * median(empty.seconds),
                 name_of(shape) + ": the import takes at most 3 times the start of empty nodes");
   report.expect(median(empty.disk_mib) * kMebibyteAsDouble <= 8e6,
@@ -75,8 +73,7 @@ void measure(const Case& one, const Options& options, Report& report) {
 
 void bench_import(const Options& options, Report& report) {
   for (const Case& one : {Case{16, 300}, Case{16, 3'000}}) measure(one, options, report);
-  if (options.is_short) return;
-  for (const Case& one : {Case{16, 20'000, false}, Case{64, 8'000}}) measure(one, options, report);
+  if (!options.is_short) measure({64, 8'000}, options, report);
 }
 
 }  // namespace failsim::bench

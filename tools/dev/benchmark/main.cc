@@ -2,6 +2,7 @@
 //
 //   failsim-bench [all | NAME...] [--output json] [--seed N] [--count N] [--short]
 //   failsim-bench compare BEFORE AFTER [--output json]
+//   failsim-bench markdown RESULT
 //
 // Figures go to standard output, what happens meanwhile to standard error. The exit status is 1 if
 // an expectation was not met or a bench could not be run.
@@ -12,41 +13,14 @@
 
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
-#include "tools/base/table.h"
-#include "tools/dev/benchmark/bench.h"
+#include "tools/dev/benchmark/catalog.h"
 #include "tools/dev/benchmark/compare.h"
+#include "tools/dev/benchmark/page.h"
 
 namespace failsim::bench {
 namespace {
 
 constexpr int kUsage = 64;
-
-std::string list_of_benches() {
-  std::string text;
-  for (const auto& [chosen, title] : {std::pair(Chosen::kUsually, "Without a name:"),
-                                      std::pair(Chosen::kByAll, "With `all`, these too:"),
-                                      std::pair(Chosen::kByName, "Only when named:")}) {
-    text += std::string(title) + "\n";
-    for (const Bench& bench : all_benches()) {
-      if (bench.chosen != chosen) continue;
-      text += "  " + cli::padded(bench.name + " ", 17) + bench.help + "\n";
-    }
-  }
-  return text;
-}
-
-std::vector<Bench> chosen(const std::vector<std::string>& names) {
-  const auto is_named = [&names](const std::string& name) {
-    return std::find(names.begin(), names.end(), name) != names.end();
-  };
-  std::vector<Bench> benches;
-  for (const Bench& bench : all_benches()) {
-    const bool is_meant = names.empty() ? bench.chosen == Chosen::kUsually
-                                        : bench.chosen != Chosen::kByName && is_named("all");
-    if (is_meant || is_named(bench.name)) benches.push_back(bench);
-  }
-  return benches;
-}
 
 void run_one(const Bench& bench, const Options& options, Report& report) {
   report.begin(bench.name);
@@ -62,6 +36,7 @@ void run_one(const Bench& bench, const Options& options, Report& report) {
 
 int run(const std::vector<std::string>& names, const Options& options, bool json) {
   Report report;
+  if (std::ranges::find(names, "all") != names.end()) report_machine(report);
   for (const Bench& bench : chosen(names)) run_one(bench, options, report);
   std::cout << (json ? to_json(report.rows()) + "\n" : to_table(report.rows())) << std::flush;
   if (report.missed().empty()) return 0;
@@ -70,18 +45,22 @@ int run(const std::vector<std::string>& names, const Options& options, bool json
   return 1;
 }
 
+std::vector<Row> read_rows(const std::string& file) {
+  return rows_in(cli::read_file(file).value_or(""), file);
+}
+
 int compare_files(const std::string& before, const std::string& after, bool json) {
-  const auto rows = [](const std::string& file) {
-    return rows_in(cli::read_file(file).value_or(""), file);
-  };
-  try {
-    const std::vector<Difference> differences = compare(rows(before), rows(after));
-    std::cout << (json ? to_json(differences) + "\n" : to_table(differences));
-    return 0;
-  } catch (const cli::Failure& failure) {
-    std::cerr << failure.error.message << " " << failure.error.next << "\n";
-    return kUsage;
-  }
+  const std::vector<Difference> differences = compare(read_rows(before), read_rows(after));
+  std::cout << (json ? to_json(differences) + "\n" : to_table(differences));
+  return 0;
+}
+
+int print_markdown(const std::string& file) {
+  const PageTables tables = page_tables(read_rows(file));
+  std::cout << tables.markdown;
+  for (const std::string& figure : tables.missing)
+    std::cerr << file << " lacks " << figure << ".\n";
+  return tables.missing.empty() ? 0 : 1;
 }
 
 }  // namespace
@@ -91,12 +70,10 @@ int main(int argc, char** argv) {
   using namespace failsim::bench;
   CLI::App app("Measures failsim.", "failsim-bench");
   app.footer(list_of_benches());
-  std::vector<std::string> known = {"all"};
-  for (const Bench& bench : all_benches()) known.push_back(bench.name);
   std::vector<std::string> names;
   std::string output = "text";
   Options options;
-  app.add_option("NAME", names, "What to measure, or all")->check(CLI::IsMember(known));
+  app.add_option("NAME", names, "What to measure, or all")->check(check_name);
   app.add_option("--output", output, "text or json")->check(CLI::IsMember({"text", "json"}));
   app.add_option("--seed", options.seed, "Of what is drawn at random");
   app.add_option("--count", options.count, "How often, instead of what the bench says")
@@ -113,11 +90,23 @@ int main(int argc, char** argv) {
   comparing->add_option("AFTER", after, "The same of a later run")
       ->required()
       ->check(CLI::ExistingFile);
+  CLI::App* const markdown =
+      app.add_subcommand("markdown", "Print the tables of the performance page");
+  std::string result;
+  markdown->add_option("RESULT", result, "The output of all --output json")
+      ->required()
+      ->check(CLI::ExistingFile);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : kUsage;
   }
-  if (comparing->parsed()) return compare_files(before, after, output == "json");
+  try {
+    if (comparing->parsed()) return compare_files(before, after, output == "json");
+    if (markdown->parsed()) return print_markdown(result);
+  } catch (const failsim::cli::Failure& failure) {
+    std::cerr << failure.error.message << " " << failure.error.next << "\n";
+    return kUsage;
+  }
   return run(names, options, output == "json");
 }

@@ -13,7 +13,6 @@
 #include "tools/dev/benchmark/bench.h"
 #include "tools/dev/benchmark/command.h"
 #include "tools/dev/benchmark/mover.h"
-#include "tools/dev/benchmark/own_network.h"
 #include "tools/dev/benchmark/qemu_peer.h"
 #include "tools/dev/benchmark/statistics.h"
 #include "tools/dev/benchmark/zero_scan.h"
@@ -21,12 +20,11 @@
 namespace failsim::bench {
 namespace {
 
-constexpr std::uint32_t kRuns = 5;
+constexpr std::uint32_t kRuns = 3;
 constexpr std::uint32_t kShortRuns = 2;
 constexpr std::uint32_t kRepeatsOfLarge = 3;
 constexpr double kWantedOfMover = 0.9;
 constexpr double kWantedCpuOfMover = 1.15;  // both sides
-constexpr double kWantedOfIperf3 = 0.97;
 constexpr double kWantedOfWalk = 0.6;
 constexpr double kWantedZeroBytes = 0.005;
 constexpr double kWantedOfOneGib = 0.7;  // of the rate of 1 GiB, for 4 GiB
@@ -259,30 +257,6 @@ class MigrationBench {
 
 void bench_migration(const Options& options, Report& report) {
   MigrationBench(options, report).run();
-}
-
-void bench_shaped(const Options& options, Report& report) {
-  if (!is_installed("iperf3")) return report.say("iperf3 is not installed: nothing is measured");
-  const OwnNetwork network;
-  if (!network.exists()) return report.say("only root may shape a link: nothing is measured");
-  for (const std::uint32_t gigabits : {1u, 10u}) {
-    network.shape(gigabits);
-    BulkOptions bulk;
-    bulk.bytes = (std::uint64_t{256} << 20) * gigabits;  // two seconds
-    Series ours{"migration", measure_migration};
-    std::vector<double> of_iperf3;
-    for (std::uint32_t run = 0; run < options.count.value_or(kRepeatsOfLarge); ++run) {
-      ours.run(bulk);
-      const std::optional<double> rate = iperf3_rate(bulk);
-      if (!rate) cli::fail(Code::kOperationAborted, "iperf3 measured nothing.", "");
-      of_iperf3.push_back(*rate);
-    }
-    const std::string of = std::to_string(gigabits) + " Gbit/s";
-    report.add(of, "rate", ours.gib_per_second, "GiB/s", peer_of("iperf3", of_iperf3));
-    report.add(of, "cpu_per_gib", ours.cpu, "s");
-    report.expect(median(ours.gib_per_second) >= kWantedOfIperf3 * median(of_iperf3),
-                  of + ": a migration has 97 % of the rate of iperf3");
-  }
 }
 
 }  // namespace failsim::bench

@@ -32,12 +32,4 @@ OwnNetwork::~OwnNetwork() {
   if (exists_) ::setns(former_.get(), CLONE_NEWNET);
 }
 
-// The bucket holds what passes in two milliseconds: a timer that comes late costs nothing.
-void OwnNetwork::shape(std::uint32_t gigabits_per_second) const {
-  if (!exists_) cli::fail(Code::kAccessDenied, "Only a network of its own is shaped.", "");
-  set_up({"tc", "qdisc", "replace", "dev", "lo", "root", "tbf", "rate",
-          std::to_string(gigabits_per_second) + "gbit", "burst",
-          std::to_string(gigabits_per_second * 256) + "kb", "latency", "50ms"});
-}
-
 }  // namespace failsim::bench

@@ -4,7 +4,6 @@
 #include <fstream>
 #include <sstream>
 #include <string>
-#include <vector>
 
 #include <unistd.h>
 
@@ -24,15 +23,15 @@ std::string runs_already(std::uint32_t number) {
          R"(interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>)";
 }
 
-// A cluster in Pacemaker's words: every VM takes memory, and runs or has to be started.
-std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms, bool all_run) {
+// A cluster in Pacemaker's words: every VM runs and takes memory.
+std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms) {
   std::ostringstream text;
   text << R"(<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0">)"
        << R"(<configuration><crm_config><cluster_property_set id="options">)"
        << R"(<nvpair id="o1" name="stonith-enabled" value="false"/>)"
        << R"(<nvpair id="o2" name="no-quorum-policy" value="ignore"/>)"
        << R"(<nvpair id="o3" name="placement-strategy" value="balanced"/>)"
-       << (all_run ? R"(<nvpair id="o4" name="enable-startup-probes" value="false"/>)" : "")
+       << R"(<nvpair id="o4" name="enable-startup-probes" value="false"/>)"
        << "</cluster_property_set></crm_config><nodes>";
   const auto memory = [&text](const std::string& of, std::uint32_t mebibytes) {
     text << "<utilization id=\"" << of << "-u\"><nvpair id=\"" << of
@@ -57,7 +56,7 @@ std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms, bool all_r
     text << "<node_state id=\"" << id << "\" uname=\"" << node_name(id)
          << R"(" in_ccm="true" crmd="online" join="member" expected="member"><lrm id=")" << id
          << R"("><lrm_resources>)";
-    for (std::uint32_t number = id - 1; all_run && number < vms; number += nodes) {
+    for (std::uint32_t number = id - 1; number < vms; number += nodes) {
       text << runs_already(number);
     }
     text << "</lrm_resources></lrm></node_state>";
@@ -66,36 +65,24 @@ std::string pacemaker_cluster(std::uint32_t nodes, std::uint32_t vms, bool all_r
   return text.str();
 }
 
-std::optional<double> plan_ms(std::uint32_t nodes, std::uint32_t vms, bool loses_node,
-                              const Report& report) {
+}  // namespace
+
+std::optional<double> pacemaker_loss_ms(std::uint32_t nodes, std::uint32_t vms,
+                                        const Report& report) {
   if (!is_installed("crm_simulate")) {
     report.say("crm_simulate is not installed, so the plans are not compared with Pacemaker's");
     return std::nullopt;
   }
   const std::string file = std::filesystem::temp_directory_path() /
                            ("failsim-placement-" + std::to_string(::getpid()) + ".xml");
-  std::ofstream(file) << pacemaker_cluster(nodes, vms, loses_node);
-  std::vector<std::string> words = {"crm_simulate", "--save-graph", "/dev/null",
-                                    "--quiet",      "--xml-file",   file};
-  if (loses_node) words.insert(words.end(), {"--node-down", node_name(1)});
-  const CommandResult planned = run_command(words);
+  std::ofstream(file) << pacemaker_cluster(nodes, vms);
+  const CommandResult planned = run_command({"crm_simulate", "--save-graph", "/dev/null", "--quiet",
+                                             "--xml-file", file, "--node-down", node_name(1)});
   std::filesystem::remove(file);
   if (planned.exit == 0) return planned.cpu_seconds * 1000;
   report.say("crm_simulate failed with exit code " + std::to_string(planned.exit) + ". " +
              planned.errors);
   return std::nullopt;
-}
-
-}  // namespace
-
-std::optional<double> pacemaker_start_ms(std::uint32_t nodes, std::uint32_t vms,
-                                         const Report& report) {
-  return plan_ms(nodes, vms, false, report);
-}
-
-std::optional<double> pacemaker_loss_ms(std::uint32_t nodes, std::uint32_t vms,
-                                        const Report& report) {
-  return plan_ms(nodes, vms, true, report);
 }
 
 }  // namespace failsim::bench

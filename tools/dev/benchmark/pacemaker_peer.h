@@ -1,7 +1,7 @@
-// The baseline for placement benchmarks: Pacemaker's scheduler, given the same number of nodes and
+// The baseline for `failsim whatif`: Pacemaker's scheduler, given the same number of nodes and
 // equally sized VMs without constraints.
 //
-// Each function returns the CPU time of one run of crm_simulate in milliseconds. If crm_simulate is
+// The function returns the CPU time of one run of crm_simulate in milliseconds. If crm_simulate is
 // not installed, it notes that in the report and returns nothing.
 #pragma once
 
@@ -12,9 +12,6 @@
 
 namespace failsim::bench {
 
-// Measures the plan that starts every VM.
-std::optional<double> pacemaker_start_ms(std::uint32_t nodes, std::uint32_t vms,
-                                         const Report& report);
 // Measures the plan after the first node fails while all VMs run.
 std::optional<double> pacemaker_loss_ms(std::uint32_t nodes, std::uint32_t vms,
                                         const Report& report);

@@ -53,29 +53,7 @@ double largest_node_mib(const TestCluster& cluster, std::uint64_t (*bytes_of)(pi
   return static_cast<double>(largest) / (1 << 20);
 }
 
-}  // namespace
-
-void bench_startup(const Options& options, Report& report) {
-  std::vector<double> first_ms;
-  std::vector<double> again_ms;
-  std::vector<double> node_ms;
-  std::vector<double> resident_mib;
-  for (std::uint32_t run = 0; run < options.count.value_or(kRuns); ++run) {
-    TestCluster cluster;
-    first_ms.push_back(cluster.up_seconds() * 1e3);
-    resident_mib.push_back(largest_node_mib(cluster, resident_bytes));
-    node_ms.push_back(node_start_ms(cluster, "node-3"));
-    cluster.down();
-    cluster.up_again();
-    again_ms.push_back(cluster.up_seconds() * 1e3);
-  }
-  report.add("3 nodes, a new cluster", "up", first_ms, "ms");
-  report.add("3 nodes, once more", "up", again_ms, "ms");
-  report.add("node process", "answers_after", node_ms, "ms");
-  report.add("node process, no VM", "resident", maximum(resident_mib), "MiB");
-}
-
-void bench_crowd(const Options& options, Report& report) {
+void measure_largest_cluster(const Options& options, Report& report) {
   constexpr std::uint32_t kRunsOfCrowd = 3;
   constexpr std::chrono::seconds kSettling{3};
   constexpr std::chrono::seconds kAtRest{10};
@@ -103,6 +81,29 @@ void bench_crowd(const Options& options, Report& report) {
   add("resident", resident_mib, "MiB", 25);
   add("cpu_at_rest", cores, "cores", 0.1);
   report.add("64 nodes", "resident_divided", proportional_mib, "MiB");
+}
+
+}  // namespace
+
+void bench_startup(const Options& options, Report& report) {
+  std::vector<double> first_ms;
+  std::vector<double> again_ms;
+  std::vector<double> node_ms;
+  std::vector<double> resident_mib;
+  for (std::uint32_t run = 0; run < options.count.value_or(kRuns); ++run) {
+    TestCluster cluster;
+    first_ms.push_back(cluster.up_seconds() * 1e3);
+    resident_mib.push_back(largest_node_mib(cluster, resident_bytes));
+    node_ms.push_back(node_start_ms(cluster, "node-3"));
+    cluster.down();
+    cluster.up_again();
+    again_ms.push_back(cluster.up_seconds() * 1e3);
+  }
+  report.add("3 nodes, a new cluster", "up", first_ms, "ms");
+  report.add("3 nodes, once more", "up", again_ms, "ms");
+  report.add("node process", "answers_after", node_ms, "ms");
+  report.add("node process, no VM", "resident", maximum(resident_mib), "MiB");
+  if (!options.is_short) measure_largest_cluster(options, report);
 }
 
 }  // namespace failsim::bench

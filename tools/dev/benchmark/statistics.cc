@@ -29,18 +29,4 @@ double spread(const std::vector<double>& values) {
   return middle == 0 ? 0 : (maximum(values) - minimum(values)) / std::abs(middle);
 }
 
-double fitted_exponent(const std::vector<double>& sizes, const std::vector<double>& costs) {
-  assert(sizes.size() == costs.size() && sizes.size() >= 2);
-  double mean = 0;
-  for (const double size : sizes) mean += std::log(size) / static_cast<double>(sizes.size());
-  double together = 0;
-  double of_sizes = 0;
-  for (std::size_t i = 0; i < sizes.size(); ++i) {
-    const double apart = std::log(sizes[i]) - mean;
-    together += apart * std::log(costs[i]);
-    of_sizes += apart * apart;
-  }
-  return together / of_sizes;
-}
-
 }  // namespace failsim::bench

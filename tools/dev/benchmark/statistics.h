@@ -15,8 +15,5 @@ double maximum(const std::vector<double>& values);
 double minimum(const std::vector<double>& values);
 // From the smallest to the largest, as a share of the median.
 double spread(const std::vector<double>& values);
-// The e of cost = c * size^e that fits best, by least squares of the logarithms. All are above 0,
-// and there are two sizes or more.
-double fitted_exponent(const std::vector<double>& sizes, const std::vector<double>& costs);
 
 }  // namespace failsim::bench

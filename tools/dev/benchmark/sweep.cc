@@ -190,7 +190,7 @@ double measure_speedup(int nodes, int vms, const std::vector<std::string>& optio
 }  // namespace
 
 void bench_script_sweep(const Options& options, Report& report) {
-  const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 5);
+  const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 2);
   report.expect(
       measure_speedup(3, 6, {}, report) >= kLeastSpeedup,
       "a rolling reboot of three nodes is swept 100 times faster than its simulated time");

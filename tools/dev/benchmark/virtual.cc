@@ -166,6 +166,9 @@ void bench_virtual(const Options& options, Report& report) {
   if (options.is_short) return;
   // Most of their time goes by until all VMs have started.
   for (const std::uint32_t nodes : kNodes) run_case({nodes, 8'000, Load::kIdle}, options, report);
+}
+
+void bench_large_virtual(const Options& options, Report& report) {
   run_case({kMostNodesOfRing, kMost, Load::kIdle}, options, report);
 }
 

@@ -36,6 +36,25 @@ TEST(Whatif, ForetellsWhatDrawnClustersDoInVirtualTime) {
   EXPECT_TRUE(verdicts.contains(Verdict::kNoQuorum));
 }
 
+class LargeCluster : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(LargeCluster, PlacesEveryVmAsPredicted) {
+  const std::uint64_t seed = GetParam();
+  const ClusterFile file =
+      cluster_of(drawn_cluster(seed, {.nodes = 16, .vms = 500, .percent_in_use = 80, .sites = 2}));
+  const std::vector<Case> cases =
+      cases_of(file.state, file.names, seed % 2 == 0 ? CaseKind::kNode : CaseKind::kPair);
+  const Case& one = cases[Random(seed).below(cases.size())];
+  const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+  EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
+                                SimulatedCluster(file, seed).play(one).places),
+            "")
+      << title_of(one);
+}
+
+INSTANTIATE_TEST_SUITE_P(Deep, LargeCluster, testing::Range<std::uint64_t>(1, 21),
+                         testing::PrintToStringParamName());
+
 std::set<std::string> predicted_to_serve(const ClusterState& before, const Outcome& outcome) {
   std::set<std::string> groups;
   // A node whose drain fails is not stopped.

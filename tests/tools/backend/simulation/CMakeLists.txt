@@ -23,6 +23,14 @@ failsim_test(sim_test
   LIBS story
   LABELS sim)
 
+# Hours under the load of the benchmarks.
+failsim_test(false_detection_test
+  SOURCES
+    false_detection_test.cc
+    ${PROJECT_SOURCE_DIR}/tools/dev/benchmark/busy_world.cc
+  LIBS sim
+  LABELS sim)
+
 # Real pages beside virtual time: takes as long as its migrations do.
 failsim_test(two_worlds_test
   SOURCES

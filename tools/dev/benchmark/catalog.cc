@@ -1,0 +1,105 @@
+#include "tools/dev/benchmark/catalog.h"
+
+#include <algorithm>
+#include <map>
+
+#include "tools/base/table.h"
+
+namespace failsim::bench {
+namespace {
+
+std::vector<Bench> all_benches() {
+  return {
+      {"migration", "the throughput of a live migration, beside a baseline copier and QEMU",
+       Chosen::kUsually, bench_migration},
+      {"downtime", "the downtime and the bytes sent when a busy VM migrates", Chosen::kUsually,
+       bench_downtime},
+      {"failover", "the time from kill -9 of a node until its VM runs elsewhere", Chosen::kUsually,
+       bench_failover},
+      {"writes", "replicated, synced property writes per second, beside etcd", Chosen::kUsually,
+       bench_writes},
+      {"incidents", "the cost of `explain incident` by the number of events", Chosen::kUsually,
+       bench_incidents},
+      {"virtual", "simulated seconds per real second", Chosen::kUsually, bench_virtual},
+      {"startup", "the start time and memory of 3 and 64 node processes", Chosen::kUsually,
+       bench_startup},
+      {"import", "`up --import` with up to 8,000 VMs, beside as many empty nodes", Chosen::kByAll,
+       bench_import},
+      {"idle", "ten idle simulated minutes with 200 and 2,000 VMs, beside empty nodes",
+       Chosen::kByAll, bench_idle},
+      {"whatif", "the time of `whatif` with up to 64 nodes and 8,000 VMs", Chosen::kByAll,
+       bench_whatif},
+      {"reads", "HTTP requests per second for a list of 64 VMs", Chosen::kByAll, bench_reads},
+      {"winrm", "the time of PowerShell and WinRM commands", Chosen::kByAll, bench_winrm},
+      {"sweep", "a reset to a snapshot, and the cost of a fault sweep for each run", Chosen::kByAll,
+       bench_sweep},
+      {"script-sweep", "simulated over real time of the sweep of a rolling reboot, on one core",
+       Chosen::kByAll, bench_script_sweep},
+      {"dashboard-large", "first paint and filtering with 64 simulated nodes and 8,000 VMs",
+       Chosen::kByAll, bench_large_dashboard},
+      {"dashboard", "the page under load for --count minutes, and 500 readers of the stream",
+       Chosen::kByName, bench_dashboard},
+      {"virtual-large", "a simulation of 1,000 nodes and 100,000 VMs", Chosen::kByName,
+       bench_large_virtual},
+      {"search", "the processor time of scenarios and seeds, beside the release 990375aa",
+       Chosen::kByName, bench_search},
+      {"soak", "random faults during migrations for --count minutes (tools/soak)", Chosen::kByName,
+       bench_soak},
+  };
+}
+
+// The closest command for each benchmark of an earlier release that no longer exists.
+const std::map<std::string, std::string> kSuccessors = {
+    {"cancel", ".ci/deep migrations"},
+    {"crowd", "tools/bench startup"},
+    {"curves", "tools/bench virtual import"},
+    {"foretold", "ctest --preset deep -R PredictedFailover"},
+    {"kills", ".ci/deep migrations endurance"},
+    {"log", "tools/bench writes"},
+    {"migrations", "ctest --preset deep -R DeepMigrationLoad"},
+    {"parallel", "ctest --preset deep -R DeepMigrationLoad"},
+    {"placement", "tools/bench whatif"},
+    {"played", "ctest --preset deep -R LargeCluster"},
+    {"rewriting", "tools/bench downtime"},
+    {"shaped", "tools/bench migration"},
+    {"suspicions", "ctest --preset deep -R FalseDetection"},
+};
+
+}  // namespace
+
+std::string list_of_benches() {
+  std::string text;
+  for (const auto& [chosen, title] : {std::pair(Chosen::kUsually, "Without a name:"),
+                                      std::pair(Chosen::kByAll, "With `all`, these too:"),
+                                      std::pair(Chosen::kByName, "Only when named:")}) {
+    text += std::string(title) + "\n";
+    for (const Bench& bench : all_benches()) {
+      if (bench.chosen != chosen) continue;
+      text += "  " + cli::padded(bench.name + " ", 17) + bench.help + "\n";
+    }
+  }
+  return text;
+}
+
+std::vector<Bench> chosen(const std::vector<std::string>& names) {
+  const auto is_named = [&names](const std::string& name) {
+    return std::find(names.begin(), names.end(), name) != names.end();
+  };
+  std::vector<Bench> benches;
+  for (const Bench& bench : all_benches()) {
+    const bool is_meant = names.empty() ? bench.chosen == Chosen::kUsually
+                                        : bench.chosen != Chosen::kByName && is_named("all");
+    if (is_meant || is_named(bench.name)) benches.push_back(bench);
+  }
+  return benches;
+}
+
+std::string check_name(const std::string& name) {
+  if (name == "all" || !chosen({name}).empty()) return "";
+  if (kSuccessors.contains(name)) {
+    return "The benchmark '" + name + "' was removed. Use instead: " + kSuccessors.at(name);
+  }
+  return "There is no benchmark '" + name + "'.\n" + list_of_benches();
+}
+
+}  // namespace failsim::bench
