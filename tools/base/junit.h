@@ -22,7 +22,9 @@ struct JunitCase {
   std::vector<Problem> problems = {};  // A case without any has passed.
 };
 
-inline std::string junit_document(const std::string& suite, const std::vector<JunitCase>& cases) {
+// `output` is what the whole suite has printed.
+inline std::string junit_document(const std::string& suite, const std::vector<JunitCase>& cases,
+                                  const std::string& output = {}) {
   const auto attribute = [](const std::string& name, const std::string& value) {
     return " " + name + "=\"" + as_markup(value) + "\"";
   };
@@ -44,6 +46,7 @@ inline std::string junit_document(const std::string& suite, const std::vector<Ju
     }
     xml += "    </testcase>\n";
   }
+  if (!output.empty()) xml += "    <system-out>" + as_markup(output) + "</system-out>\n";
   return xml + "  </testsuite>\n</testsuites>\n";
 }
 

@@ -156,6 +156,7 @@ TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
   run_.program.errors = {"No such user."};
   report_->add_baseline(run_, {});
   EXPECT_PRED2(has, summary(finish()), "does not simulate: cmdlet Get-ADUser\n");
+  EXPECT_PRED2(has, file("junit.xml"), "does not simulate: cmdlet Get-ADUser\n");
   EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).back(),
             "WARNING  the script goes on after an error: No such user.");
 }
@@ -244,6 +245,9 @@ TEST_F(SweepReport, MergesOnlyDifferentShardsOfOneSweep) {
   EXPECT_EQ(merged_with(finish()), 0);
   EXPECT_EQ(merged_with(finish(1, Ending::kInterrupted)), 3);
   EXPECT_THROW(merge_results({first, first}), Failure);
+  options_.kinds = {"refused"};
+  EXPECT_THROW(merged_with(finish()), Failure);
+  options_.kinds.clear();
   options_.script->arguments = {"other"};
   EXPECT_THROW(merged_with(finish()), Failure);
 }

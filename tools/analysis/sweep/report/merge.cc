@@ -20,7 +20,7 @@ namespace {
 // marks a field that may be null or missing.
 constexpr const char* kResultSchema = R"({
   "sweep": 0, "command": "", "shard": 0, "shards": 0, "not_run": 0, "+backend": "processes",
-  "+ended": "complete", "+error": "", "+real_ms": 0,
+  "+ended": "complete", "+error": "", "+real_ms": 0, "+kinds": [""],
   "baseline": {
     "requests": 0, "duration_ms": 0, "page": "", "changes": [{"name": "", "title": ""}],
     "+passed": true, "+monitor": false, "+last_lines": [""],
@@ -99,7 +99,7 @@ bool has_valid_baseline(const json::object& result) {
 }
 
 bool are_of_one_sweep(const json::object& one, const json::object& other) {
-  for (const char* key : {"command", "shards", "backend"}) {
+  for (const char* key : {"command", "shards", "backend", "kinds"}) {
     if (one.at(key) != other.at(key)) return false;
   }
   // The order of concurrent requests can differ between shards.

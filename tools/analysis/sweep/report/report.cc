@@ -10,6 +10,7 @@
 #include "cluster/base/units.h"
 #include "node/incident/evidence_json.h"
 #include "node/incident/phrases.h"
+#include "tools/analysis/sweep/faults/kinds.h"
 #include "tools/analysis/sweep/program/process_tree.h"
 #include "tools/analysis/sweep/report/merge.h"
 #include "tools/analysis/sweep/report/pages.h"
@@ -58,6 +59,14 @@ std::string reported_command(const Options& options) {
   for (const std::string& word : options.script ? options.script->arguments : options.command)
     text += (text.empty() ? "" : " ") + shell_word(word);
   return characters_in(text) ? text : as_lines(text);  // JSON must be valid UTF-8.
+}
+
+json::array selected_kinds(const Options& options) {
+  json::array names;
+  for (const SweepFault& fault : sweep_faults()) {
+    if (is_selected(fault, options)) names.emplace_back(fault.name);
+  }
+  return names;
 }
 
 json::array last_output_lines(const std::string& output) {
@@ -286,6 +295,7 @@ json::object Report::finish(std::uint64_t not_run, Ending ending, const std::str
       {"sweep", kResultFormat},  // The script `collect` expects this field first.
       {"command", reported_command(options_)},
       {"backend", options_.is_virtual ? "virtual" : "processes"},
+      {"kinds", selected_kinds(options_)},
       {"shard", options_.shard},
       {"shards", options_.shards},
       {"ended", kEndingNames.at(static_cast<std::size_t>(ending))},

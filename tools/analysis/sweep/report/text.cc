@@ -164,7 +164,9 @@ std::string junit_of(const json::object& result) {
   if (result.at("not_run") != 0)
     add("the remaining cases", "skipped", wording::not_run_sentence(result), "");
   if (tests.empty()) add("the cases of this shard", "skipped", "This shard has no case.", "");
-  return junit_document(as_one_line(text_at(result, "command")), tests);
+  std::string summary;
+  for (const std::string& line : summary_lines(result)) summary += line + "\n";
+  return junit_document(as_one_line(text_at(result, "command")), tests, summary);
 }
 
 }  // namespace failsim::cli::sweep
