@@ -156,7 +156,7 @@ TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
   run_.program.errors = {"No such user."};
   report_->add_baseline(run_, {});
   EXPECT_PRED2(has, summary(finish()), "does not simulate: cmdlet Get-ADUser\n");
-  EXPECT_PRED2(has, file("junit.xml"), "does not simulate: cmdlet Get-ADUser\n");
+  EXPECT_PRED2(has, file("junit.xml"), "does not simulate: cmdlet Get-ADUser");
   EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).back(),
             "WARNING  the script goes on after an error: No such user.");
 }
