@@ -25,7 +25,8 @@ FOLDER = Path(__file__).resolve().parent / "maintenance"
 LEAST_MUTANTS = 40
 # With a time limit of the user's own, a hang ends the sweep, too.
 UNTIL_FOUND = ("--fail-fast", "--timeout", "3h")
-WARNING_CHECKS = ("not retried", "no deadline", "second node")
+# The warning "second node" does not count. A correct program can get it, too, as evacuate.py does.
+WARNING_CHECKS = ("not retried", "no deadline")
 MARK = re.compile(r"  # (?:check|wait|clean-up): (?P<name>[a-z-]+)(?: `(?P<old>[^`]+)`(?: -> `(?P<new>[^`]+)`)?)?$")
 EMPTY_STATEMENTS = {".ps1": "", ".py": "pass", ".sh": ":"}
 
