@@ -60,12 +60,15 @@ add_dependencies(e2e_test failsim missing_sync)
 if(TARGET failsim-node)
   add_dependencies(e2e_test failsim-node)
 endif()
-gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60 TEST_FILTER "-Deep/*"
+gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60 TEST_FILTER "-Deep/*:DeepRunClock.*"
   PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
 add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
 add_test(NAME Deep/SpinningCommand COMMAND e2e_test "--gtest_filter=Deep/SpinningCommand.*")
 set_tests_properties(Deep/SpinningCommand PROPERTIES LABELS e2e TIMEOUT 600)
+# This test keeps every core busy, so it runs alone.
+add_test(NAME Deep/Sweep.replays COMMAND e2e_test "--gtest_filter=DeepRunClock.*")
+set_tests_properties(Deep/Sweep.replays PROPERTIES LABELS e2e TIMEOUT 900 RUN_SERIAL ON)
 
 # These tests use no process IDs, files or restarts of the supervisor, so a virtual cluster must pass them, too.
 foreach(tests ChangedCluster.* RecordsOfComputers.* Failpoints.* Maintenance.* OverlappingStops.* PropertyTest.* WithoutFaults.*
