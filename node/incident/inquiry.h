@@ -134,6 +134,8 @@ class Inquiry {
   // ---- outage_causes.cc ----
   Draft* outage_at(const Role* vm, std::int64_t time);
   void follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before);
+  // Returns the loss of the VM's node or of quorum that prolonged a planned outage, or null.
+  Draft* failure_during(const Role& vm, const pb::Outage& outage);
   bool may_still_run(const Role& vm, const pb::Outage& outage) const;
   Draft& cause_of(const Role& vm, pb::Outage& outage);
   Draft& cause_of_lost_host(const Role& vm, pb::Outage& outage);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "cluster/event/reasons.h"
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
@@ -10,7 +11,9 @@
 namespace failsim::incident {
 
 void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before) {
-  Draft& draft = cause_of(vm, outage);
+  Draft& origin = cause_of(vm, outage);
+  Draft* const failure = origin.is_planned ? failure_during(vm, outage) : nullptr;
+  Draft& draft = failure != nullptr ? *failure : origin;
   const std::int64_t start = std::min(std::max(outage.start_ns(), not_before), end_of(outage));
   outages_[&vm][start] = {start, outage.end_ns() != 0 ? outage.end_ns() : kNever, &draft};
   Interruption interruption{vm.name,
@@ -43,7 +46,7 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
             {history_.setting("PauseIsolatedVms", start)},
             interruption.from});
   } else if (outage.cause() == pb::Outage::STORAGE) {
-    remark(draft, start, {"@ [was|were] paused to wait for #.", vm.object(), {}, outage.volume()});
+    remark(origin, start, {"@ [was|were] paused to wait for #.", vm.object(), {}, outage.volume()});
   }
   // A lasting fault may also have caused the outages that are gone. One upper bound stands for
   // them.
@@ -61,6 +64,27 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
   if (now_ < end_of_lease(draft.incident.start_ns) && may_still_run(vm, outage))
     interruption.why_still_down = kMayStillRun;
   add_interruption(draft, vm, std::move(interruption));
+}
+
+Draft* Inquiry::failure_during(const Role& vm, const pb::Outage& outage) {
+  const bool stays = outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::RESTART;
+  if (!stays && outage.cause() != pb::Outage::OFFLINE_MOVE) return nullptr;
+  const std::int64_t start = outage.start_ns();
+  const std::int64_t end = end_of(outage);
+  const Episodes::Episode* absence =
+      stays ? absences_.first_within(object_of(outage.guest().node()), start, end) : nullptr;
+  for (const Record* event : between(vm.events, start, end)) {
+    if (is(*event, "owner") && field(*event, "reason").starts_with(kOwnerGone))
+      absence = absences_.latest("node/" + field(*event, "from"), event->wall_time_ns());
+  }
+  if (absence != nullptr && !absence->draft->is_planned) return absence->draft;
+  for (const Suspect* suspect : blame_.active(start, end)) {
+    const std::int64_t struck = history_.event_time(suspect->start);
+    if (suspect->is_graceful || struck < start || struck >= end) continue;
+    if (const Verdict quorum = blame_.for_lost_quorum(struck); !quorum.is_empty())
+      return &draft_for(quorum, "", struck);
+  }
+  return nullptr;
 }
 
 bool Inquiry::may_still_run(const Role& vm, const pb::Outage& outage) const {

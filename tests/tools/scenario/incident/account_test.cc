@@ -105,6 +105,35 @@ TEST(Account, DoesNotBlameOverlappingFaults) {
               ElementsAre("HV02 became unreachable. The cause is unknown."));
 }
 
+TEST(Account, GivesAPlannedPauseToTheFailureThatProlongsIt) {
+  const auto with = [](const std::string& fault) {
+    return after({"do: property set volume/Volume1 PauseTime 3000",
+                  "do: volume move Volume1 --to HV03", "pause: 1s", "fault: " + fault,
+                  "pause: 1min"});
+  };
+  const Evidence crash = with("kill HV02 for=20s");
+  EXPECT_THAT(causes_for(crash, "web"), ElementsAre("HV02 crashed (fault 1)."));
+  EXPECT_THAT(causes_for(crash, "db"), ElementsAre(HasSubstr("An operator")));
+  EXPECT_THAT(text_of(crash), has("1 incident interrupted 1 VM."));
+  EXPECT_THAT(causes_for(with("kill HV02,HV03 for=20s"), "db"),
+              ElementsAre("HV02 and HV03 crashed (fault 1)."));
+}
+
+TEST(Account, GivesARestartOrAQuickMigrationToTheFailureThatProlongsIt) {
+  const std::string vm =
+      "vms:\n  web: {memory: 64MiB, modelled: true, owner: HV02, BootTime: 9000}\n";
+  EXPECT_THAT(causes_for(after({"pause: 10s", "do: vm reset web", "pause: 1s", "fault: kill HV02",
+                                "pause: 30s"},
+                               "", vm),
+                         "web"),
+              ElementsAre("HV02 crashed (fault 1)."));
+  EXPECT_THAT(causes_for(after({"do: property set volume/Volume1 Speed 8",
+                                "do: migrate web --to HV03 --type quick", "pause: 1s",
+                                "fault: kill HV02", "pause: 2min"}),
+                         "web"),
+              ElementsAre("HV02 crashed (fault 1)."));
+}
+
 TEST(Account, KeepsConsecutiveFaultsOfOneNodeApart) {
   const Evidence evidence = after(
       {"fault: freeze HV02 for=300ms", "pause: 400ms", "fault: power-off HV02 for=3s", "pause: 5s",
