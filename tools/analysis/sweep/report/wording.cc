@@ -178,9 +178,9 @@ std::vector<std::string> notes_of(const json::object& result) {
       const std::string place = place_text(one.at("origin"));
       const std::string name = text_at(run, "case");
       const std::string group = place.empty() ? name.substr(name.rfind(':') + 1) : place;
-      cautions[caution].add(
-          caution->is_split ? group : "",
-          (place.empty() ? "" : place + ": ") + text_at(one, "text") + " in " + name + ".");
+      std::string example = place.empty() ? "" : place + ": ";
+      example.append(text_at(one, "text")).append(" in ").append(name).append(".");
+      cautions[caution].add(caution->is_split ? group : "", example);
     }
     if (warned.empty() && !left.empty())
       unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");

@@ -35,6 +35,7 @@ void* replace_dlsym(void* library, const char* name) {
   for (const char* version : {"GLIBC_2.34", "GLIBC_2.2.5", "GLIBC_2.17"}) {
     if (original == nullptr) original = ::dlvsym(RTLD_NEXT, "dlsym", version);
   }
+  if (original == nullptr) std::abort();
   void* const found = reinterpret_cast<decltype(&replace_dlsym)>(original)(library, name);
   if (found == nullptr ||
       std::strcmp(name, "SystemNative_GetNonCryptographicallySecureRandomBytes") != 0 ||

@@ -76,7 +76,7 @@ FAILSIM_REPLACEMENT int clock_gettime(clockid_t clock, timespec* time) noexcept 
   return 0;
 }
 
-#if __GLIBC_PREREQ(2, 31)
+#if __GLIBC__ > 2 || __GLIBC_MINOR__ >= 31
 using TimeZone = void;
 #else
 using TimeZone = struct timezone;

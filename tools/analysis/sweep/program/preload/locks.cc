@@ -12,7 +12,7 @@
 
 namespace failsim::preload {
 
-#if !__GLIBC_PREREQ(2, 30)
+#if __GLIBC__ == 2 && __GLIBC_MINOR__ < 30
 FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                                                clockid_t clock, const timespec* time);
 #endif
