@@ -1,7 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
-project(failsim VERSION 0.1.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
+project(failsim VERSION 0.4.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
 
 include(cmake/options.cmake)
+include(cmake/hardening.cmake)
 include(cmake/protobuf.cmake)
 include(cmake/compile.cmake)
 

@@ -4,9 +4,10 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-if(NOT CMAKE_BUILD_TYPE)
-  set(CMAKE_BUILD_TYPE Debug)
-endif()
+# Without a build type, failsim is optimised. The build type is left alone, because it may be another project's.
+add_compile_options("$<$<CONFIG:>:-O2;-fno-plt>")
+# The assertions check the safety rules, and the simulation reports a failed one as a bug, so every build keeps them.
+add_compile_options(-UNDEBUG)
 
 # Clang 14 does not end the temporaries of a statement that calls a consteval function, and so loses
 # events of record: cluster/apply/change.h writes each when its builder ends.

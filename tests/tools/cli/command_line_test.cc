@@ -62,7 +62,7 @@ TEST_F(CommandLineTest, HelpStartsWithExamplesAndSucceeds) {
   EXPECT_EQ(one.exit, 0);
   EXPECT_NE(one.out.find("--dirty-rate RATE"), std::string::npos);
   EXPECT_NE(one.out.find("[256MiB]"), std::string::npos);
-  EXPECT_EQ(run("--version").out, "failsim 0.1.0\n");
+  EXPECT_EQ(run("--version").out, "failsim " FAILSIM_VERSION "\n");
 }
 
 TEST(CommandGroups, ContainEveryCommandExactlyOnce) {
