@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 
 source "$(dirname "${BASH_SOURCE[0]}")/../tools/dev/lib.sh"
+source "$root/tools/dev/run_tests.sh"
 export FAILSIM_CMAKE_ARGS="${FAILSIM_CMAKE_ARGS:-} -DWERROR=ON"
 
 # Installs everything that a test would otherwise be skipped for. What cannot be installed fails this part.
