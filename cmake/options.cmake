@@ -2,6 +2,7 @@
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 # Without a build type, failsim is optimised. The build type is left alone, because it may be another project's.
@@ -51,9 +52,9 @@ if(LLD)
 endif()
 
 # Clang spends much of its time allocating. It is faster with the allocator that the programs use, and with huge pages.
-find_library(MIMALLOC mimalloc REQUIRED)
+find_library(FAILSIM_ALLOCATOR NAMES mimalloc jemalloc REQUIRED)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${MIMALLOC} MIMALLOC_LARGE_OS_PAGES=1)
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${FAILSIM_ALLOCATOR} MIMALLOC_LARGE_OS_PAGES=1)
 endif()
 
 find_program(CCACHE ccache)
@@ -81,6 +82,6 @@ find_library(UTF8PROC utf8proc REQUIRED)
 # brings its own.
 add_library(allocator INTERFACE)
 if(NOT SANITIZE)
-  target_link_libraries(allocator INTERFACE ${MIMALLOC})
+  target_link_libraries(allocator INTERFACE ${FAILSIM_ALLOCATOR})
 endif()
 include(GoogleTest)

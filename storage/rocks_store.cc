@@ -116,6 +116,9 @@ rocksdb::Options options_for(const RocksStoreOptions& given) {
   options.compression = rocksdb::kNoCompression;
   rocksdb::BlockBasedTableOptions table;
   table.no_block_cache = true;
+  // Every build must open the stores of every other. RocksDB 9 defaults to version 6, which the
+  // RocksDB 7.8 of Debian 12 cannot read.
+  table.format_version = 5;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.info_log = std::make_shared<NoLog>();
   options.max_manifest_file_size = given.manifest_bytes;

@@ -4,6 +4,7 @@
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 logs=$root/build/log
+source "$(dirname "${BASH_SOURCE[0]}")/toolchain.sh"
 
 # say TEXT...: one line for people, on stderr, so that stdout stays for data.
 say() { printf '%s\n' "$*" >&2; }
@@ -61,14 +62,19 @@ _newest_line() {
 # separated by blanks) is handed to the configuration, for example "-DWERROR=ON". A compiler cache, where
 # one is in use, knows the same sources in another clone.
 build() {
-  local preset=$1
+  local preset=$1 cache=$root/build/$1/CMakeCache.txt toolchain_file=''
   shift
+  if uses_conda_forge; then toolchain_file=$root/cmake/conda-forge.cmake; fi
+  activate_toolchain
   local -a arguments targets=()
   read -ra arguments <<<"${FAILSIM_CMAKE_ARGS:-}"
   if (($# > 0)); then targets=(--target "$@"); fi
   export CCACHE_BASEDIR=${CCACHE_BASEDIR:-$root} CCACHE_NOHASHDIR=${CCACHE_NOHASHDIR:-1}
   # When the compiler changes, CMake discards the whole cache, including what the preset has just set.
-  if ! grep -qs '^CMAKE_CXX_COMPILER:.*clang' "$root/build/$preset/CMakeCache.txt"; then arguments+=(--fresh); fi
+  if ! grep -qsE '^CMAKE_CXX_COMPILER:.*(clang|g\+\+$)' "$cache" ||
+    [[ $(sed -n 's/^CMAKE_TOOLCHAIN_FILE:[A-Z]*=//p' "$cache") != "$toolchain_file" ]]; then
+    arguments+=(--fresh ${toolchain_file:+--toolchain "$toolchain_file"})
+  fi
   # Presets are looked for in the current directory; the caller's stays what it is.
   quietly "configure-$preset" env -C "$root" cmake --preset "$preset" "${arguments[@]}" &&
     quietly "build-$preset" env -C "$root" cmake --build --preset "$preset" "${targets[@]}"
