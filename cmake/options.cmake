@@ -52,7 +52,7 @@ if(LLD)
 endif()
 
 # Clang spends much of its time allocating. It is faster with the allocator that the programs use, and with huge pages.
-find_library(FAILSIM_ALLOCATOR NAMES mimalloc jemalloc REQUIRED)
+find_library(FAILSIM_ALLOCATOR NAMES mimalloc libjemalloc.so.2 REQUIRED)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${FAILSIM_ALLOCATOR} MIMALLOC_LARGE_OS_PAGES=1)
 endif()

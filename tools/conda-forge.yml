@@ -23,7 +23,7 @@ dependencies:
   - zlib=1.3.2  # RocksDB's CMake file looks for its headers
   - libboost-devel=1.88.0
   - isa-l=2.32.1
-  - jemalloc=5.3.1  # conda-forge's mimalloc does not replace malloc
+  - libjemalloc=5.3.1  # conda-forge's mimalloc does not replace malloc
   - zstd=1.5.7
   - openssl=3.6.5
   - libutf8proc=2.11.3

@@ -42,7 +42,7 @@ in_debian() {
     mount -t tmpfs tmpfs "$tree/tmp"
     cd "$tree"
     mount --move . /
-    exec chroot . env -i HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"' in_debian "$@"
+    exec chroot . env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"' in_debian "$@"
 }
 
 # install_in_debian TREE PACKAGE...: installs packages into the tree, without those that they recommend.
