@@ -7,5 +7,11 @@ add_test(NAME Lint.FindsWhatItIsFor
 add_test(NAME Lint.TheProductMakesNoPlantedMistake
   COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/no_mistakes.sh ${PROJECT_SOURCE_DIR}/tests/planted/table.cc
     $<TARGET_FILE:failsim> $<TARGET_FILE:failsim-node>)
-set_tests_properties(Lint.PureCodeIsPureAndLayersPointDown Lint.FindsWhatItIsFor
+add_test(NAME Lint.TestNamesAreStable COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_names.sh ${PROJECT_BINARY_DIR})
+set_tests_properties(Lint.TestNamesAreStable Lint.PureCodeIsPureAndLayersPointDown Lint.FindsWhatItIsFor
   Lint.TheProductMakesNoPlantedMistake PROPERTIES LABELS unit)
+
+add_test(NAME Version.TagProjectAndChangelogAgree COMMAND ${PROJECT_SOURCE_DIR}/tools/dev/version)
+add_test(NAME Version.AptOrdersCommitsAndReleases COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/version_test.sh)
+set_tests_properties(Version.TagProjectAndChangelogAgree Version.AptOrdersCommitsAndReleases PROPERTIES
+  LABELS unit SKIP_RETURN_CODE 77)
