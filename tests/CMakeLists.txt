@@ -1,3 +1,8 @@
+set(run_or_skip ${CMAKE_CURRENT_SOURCE_DIR}/skips/run-or-skip)
+
+# Without NO_PRETTY_VALUES, the name of a test would contain the bytes of its parameter.
+set(discovery DISCOVERY_TIMEOUT 60 NO_PRETTY_VALUES)
+
 # One executable per folder of the source tree; ctest still sees each test. The labels are set by a
 # file of their own: gtest_discover_tests cannot hand on a list, so a second label would be lost. Tests
 # of a COST begin before those of less, so that no long one is left to the end.
@@ -11,7 +16,7 @@ function(failsim_test name)
   if(NOT T_COST)
     set(T_COST 0)
   endif()
-  gtest_discover_tests(${name} TEST_LIST ${name}_list DISCOVERY_TIMEOUT 60 PROPERTIES COST ${T_COST})
+  gtest_discover_tests(${name} TEST_LIST ${name}_list ${discovery} PROPERTIES COST ${T_COST})
   file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   if(folder MATCHES "^tests/(cluster|storage|node)")
     list(APPEND T_LABELS engine)
@@ -50,7 +55,7 @@ function(failsim_client_test name file)
   set_tests_properties(Deep/${name} PROPERTIES ENVIRONMENT TEST_BACKEND=processes)
 endfunction()
 
-foreach(part planted lint model cluster storage node scenarios tools e2e powershell clients examples docs fuzz)
+foreach(part planted lint skips model cluster storage node scenarios tools e2e powershell clients examples docs fuzz)
   if(part MATCHES "e2e|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()

@@ -28,7 +28,7 @@ def lab(shared_lab):
 @pytest.fixture
 def powershell():
     if not os.environ["PWSH"]:
-        pytest.skip("PowerShell needs the .NET 10 SDK.")
+        pytest.skip("PowerShell is not installed, or bubblewrap cannot create its sandbox.")
     return os.environ["PWSH"]
 
 

@@ -2,6 +2,7 @@
 import json
 import os
 import stat
+import sys
 
 import pytest
 import requests
@@ -21,7 +22,7 @@ def test_the_passwords_are_for_the_owner_alone(shared_lab):
 
 def test_ntlm(shared_lab):
     """python3-winrm: NTLM with sealed messages"""
-    done = shared_lab.run("/usr/bin/python3", "-c", f"""if True:
+    done = shared_lab.run(sys.executable, "-c", f"""if True:
         import winrm
         for user in "Administrator", ".\\\\Administrator":
             session = winrm.Session({shared_lab.endpoint!r}, auth=(user, {shared_lab.password!r}), transport="ntlm",
@@ -156,7 +157,7 @@ def test_without_powershell(tmp_path):
             assert json.loads(lab.script("Get-VM | ConvertTo-Json")[0]) == {
                 "Name": "my web", "State": 6, "ComputerName": "node-2"}
             answer = lab.session().run_cmd('powershell "Get-VM | Where-Object State -eq Off"')
-            assert answer.status_code == 1 and b"dotnet tool install --global PowerShell" in answer.std_err
+            assert answer.status_code == 1 and b"failsim powershell install" in answer.std_err
             loud = lab.soap(TRANSFER + "Get", CLUSTER + "Node", header=selectors(Colour="red"))
             assert "this cluster runs in strict mode" in texts(loud, "Text")[0]
         assert lab.try_failsim("coverage").returncode != 0

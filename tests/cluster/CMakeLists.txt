@@ -15,7 +15,5 @@ failsim_test(units_test
   LABELS unit)
 
 foreach(part request vm property state planner raft membership migration leader fault member wire)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-    add_subdirectory(${part})
-  endif()
+  add_subdirectory(${part})
 endforeach()

@@ -23,9 +23,8 @@ add_test(NAME Manual.CheckersFindWhatTheyAreFor
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/self_test.py $<TARGET_FILE:failsim>
           ${PROJECT_BINARY_DIR}/tests/powershell/installed)
 set_tests_properties(Manual.HasNoDeadLink Manual.CheckersFindWhatTheyAreFor PROPERTIES LABELS e2e TIMEOUT 300)
-set_tests_properties(Manual.CheckersFindWhatTheyAreFor PROPERTIES SKIP_REGULAR_EXPRESSION "\nOK .skipped")
 
 # The script of the manual's pictures still works. The pictures in docs/images are not replaced.
 add_test(NAME Manual.PictureCanBeMade
   COMMAND ${PROJECT_SOURCE_DIR}/tests/e2e/dashboard/run $<TARGET_FILE:failsim> picture.js .)
-set_tests_properties(Manual.PictureCanBeMade PROPERTIES LABELS e2e TIMEOUT 300)
+set_tests_properties(Manual.PictureCanBeMade PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)

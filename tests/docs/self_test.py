@@ -1,11 +1,14 @@
 #!/usr/bin/env python3
 """self_test.py FAILSIM POWERSHELL_FOLDER: type-page and check-links fail when they should."""
 import json
+import os
+import shutil
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 HERE = Path(__file__).resolve().parent
 FAILSIM, POWERSHELL = sys.argv[1:3]
@@ -21,8 +24,8 @@ class InFolder(unittest.TestCase):
 
     def expect(self, command, status, message):
         ran = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-        if ran.returncode == 77:
-            self.skipTest(ran.stdout)
+        if ran.returncode == 77 and status != 77:
+            self.skipTest(ran.stdout.rpartition("Skipped: ")[2].strip())
         self.assertEqual(ran.returncode, status, ran.stdout)
         self.assertIn(message, ran.stdout)
 
@@ -56,6 +59,16 @@ class TypePage(InFolder):
         ]:
             with self.subTest(text):
                 self.type(text, 1, message)
+
+    def test_a_page_is_skipped_for_what_the_machine_lacks(self):
+        programs = self.folder / "bin"
+        programs.mkdir()
+        for name in "bash", "dirname", "realpath":
+            (programs / name).symlink_to(shutil.which(name))
+        (programs / "python3").symlink_to(sys.executable)
+        self.enterContext(mock.patch.dict(os.environ, PATH=str(programs)))
+        self.type(block("sh", "echo {} | jq ."), 77, "Skipped: jq is not installed.")
+        self.type(block("sh", "echo no jq here") + block("text", "jq ."), 0, "no jq here")
 
     def test_a_page_that_never_ends_fails(self):
         self.type(block("sh", "tail -f /dev/null"), 1, "not finished", "--timeout", "0.2")

@@ -11,7 +11,7 @@ Every code block must be fenced, start in the first column and name its language
   text, yaml, ...     Is not run.
 
 The page sees none of the user's clusters, and fails if it leaves one of its own running.
-Exits with 0 if the page works, 1 if it does not, and 77 if it needs a PowerShell that is missing.
+Exits with 0 if the page works, 1 if it does not, and 77 if it needs something that the machine lacks.
 """
 import argparse
 import json
@@ -31,6 +31,13 @@ ROOT = Path(__file__).resolve().parents[2]
 LANGUAGES = ("sh powershell text yaml json csv ini toml xml http python go javascript cpp proto "
              "cmake dockerfile").split()
 SKIPPED = 77
+
+# What an example may use although a machine can lack it, and the check of tests/skips/needs.sh for it.
+NEEDS = {
+    r"(?:^|[|(;&]| -- ) *(jq|wsl|go|npm|ansible|ansible-playbook|/usr/bin/python3) ": r"needs \1",
+    r"(?:^import|python3 -m) (winrm|pytest|pip)\b": r"needs_python \1",
+    r" --script ": "needs_sandbox",
+}
 
 # Both preludes are one line long, so that a line of a script has its number on the page.
 BASH_PRELUDE = (
@@ -111,6 +118,19 @@ def write_script(blocks, page_length, folder):
     return path, bool(sessions) or any(" --script " in line for line in script)
 
 
+def check_needs(blocks: list[fences.Block]) -> None:
+    """Exits with SKIPPED if the machine lacks something that the examples use."""
+    lines = []
+    for block in blocks:
+        language, marks = language_and_marks(block)
+        if "file" in marks or (language == "sh" and "tested-by" not in marks):
+            lines += block.lines
+    checks = {found.expand(check) for pattern, check in NEEDS.items() for line in lines for found in re.finditer(pattern, line)}
+    script = "; ".join(['source "$0"', *sorted(checks)])
+    if status := subprocess.run(["bash", "-ec", script, ROOT / "tests/skips/needs.sh"]).returncode:
+        sys.exit(status)
+
+
 def find_powershell(folder):
     """Returns the path of pwsh: the pinned version in the folder, or else the one on PATH."""
     if folder is None:
@@ -177,6 +197,7 @@ def main():
     if errors := sorted(format_errors(prose, blocks)):
         sys.exit("\n".join(f"{options.page}:{line}: {message}" for line, message in errors))
 
+    check_needs(blocks)
     with tempfile.TemporaryDirectory(prefix="page-") as name:
         scratch = Path(name)
         script, needs_powershell = write_script(blocks, len(prose), scratch)

@@ -56,11 +56,8 @@ target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:fails
   FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   MISSING_SYNC_LIBRARY="$<TARGET_FILE:missing_sync>"
   OLD_STORES="${CMAKE_CURRENT_SOURCE_DIR}/stores")
-add_dependencies(e2e_test failsim missing_sync)
-if(TARGET failsim-node)
-  add_dependencies(e2e_test failsim-node)
-endif()
-gtest_discover_tests(e2e_test DISCOVERY_TIMEOUT 60 TEST_FILTER "-Deep/*:DeepRunClock.*"
+add_dependencies(e2e_test failsim failsim-node missing_sync)
+gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep/*:DeepRunClock.*"
   PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
 add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
@@ -88,6 +85,6 @@ add_executable(e2e_deep_test ../tools/program.cc migration_load_test.cc predicte
 target_link_libraries(e2e_deep_test PRIVATE failsim_cli volume_lib whatif_trial project_options GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_deep_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(e2e_deep_test failsim failsim-node)
-gtest_discover_tests(e2e_deep_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS e2e TIMEOUT 600)
+gtest_discover_tests(e2e_deep_test ${discovery} PROPERTIES LABELS e2e TIMEOUT 600)
 
 add_subdirectory(dashboard)

@@ -10,6 +10,7 @@ import shlex
 import subprocess
 import sys
 
+PYTHON = shlex.quote(sys.executable)
 PROCESSES = "--import cluster.yaml --for 1s"
 VIRTUAL = "--import cluster.yaml --on virtual"
 
@@ -17,9 +18,9 @@ VIRTUAL = "--import cluster.yaml --on virtual"
 PROGRAMS = {
     "exit-code": (f"{PROCESSES} -- sh", "move.sh", "migrate/web:migration-fails", "owner"),
     "stale-owner": (f"{VIRTUAL} -- sh", "power-cycle.sh", "createCheckpoint/web:source-dies-before", "restarted"),
-    "creates-twice": (f"{VIRTUAL} -- /usr/bin/python3", "checkpoint.py", "createCheckpoint/web:answer-lost",
+    "creates-twice": (f"{VIRTUAL} -- {PYTHON}", "checkpoint.py", "createCheckpoint/web:answer-lost",
                       "extra checkpoint"),
-    "endless-poll": (f"{VIRTUAL} --timeout 1m -- /usr/bin/python3", "migrate.py", "migrate/web:migration-canceled",
+    "endless-poll": (f"{VIRTUAL} --timeout 1m -- {PYTHON}", "migrate.py", "migrate/web:migration-canceled",
                      "timeout"),
     "no-resume": ("--import vms.csv --script", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "overlap"),
     "next-node": (f"{PROCESSES} --winrm -- ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),

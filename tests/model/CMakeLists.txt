@@ -7,7 +7,7 @@ function(model_test name)
   add_test(NAME ${name}
     COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/check.sh
       ${CMAKE_CURRENT_SOURCE_DIR}/handover.pml ${ARGN})
-  set_tests_properties(${name} PROPERTIES LABELS model TIMEOUT 600 COST 100)
+  set_tests_properties(${name} PROPERTIES LABELS model TIMEOUT 600 COST 100 SKIP_RETURN_CODE 77)
 endfunction()
 
 model_test(Model.HandoverOfTwoMigrationsHolds holds -DJOBS=2 -DEPOCHS=2 -DCRASHES=0)

@@ -7,6 +7,8 @@
 #
 # A search that did not see every state is a failure, whatever it found.
 set -euo pipefail
+source "$(dirname "${BASH_SOURCE[0]}")/../skips/needs.sh"
+needs spin gcc
 
 readonly memory_mib=3500  # beyond it the search gives up, which is a failure
 readonly depth=100000     # of the search: a longer path is a failure

@@ -1,5 +1,3 @@
 foreach(part model guard volume hypervisor runtime transport api faults)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-    add_subdirectory(${part})
-  endif()
+  add_subdirectory(${part})
 endforeach()

@@ -7,6 +7,7 @@ import signal
 import subprocess
 import tempfile
 import unittest
+from collections.abc import Iterator
 
 CLUSTER = """failsim-cluster: 1
 name: LAB
@@ -31,8 +32,18 @@ CONTINUES = r"""param([switch] $Resume)
     try { Set-Content state 1; Restart-Computer -Force; Start-Sleep 3600 } finally { Remove-Item state }"""
 
 
+def children_of(parent: int) -> Iterator[str]:
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        try:
+            status = (process / "status").read_bytes()
+        except (FileNotFoundError, ProcessLookupError):
+            continue  # The process has ended.
+        if b"\nPPid:\t%d\n" % parent in status:
+            yield process.name
+
+
 def workers_below(parent):
-    for child in subprocess.run(["pgrep", "-P", str(parent)], capture_output=True, check=False).stdout.split():
+    for child in children_of(parent):
         is_worker = pathlib.Path(f"/proc/{int(child)}/cmdline").read_bytes().endswith(b"\0script\0")
         yield from [int(child)] if is_worker else workers_below(int(child))
 
@@ -97,7 +108,7 @@ class Quick(ScriptTest):
 
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
-        self.assertIn("dotnet tool install --global PowerShell", ended.stderr)
+        self.assertIn("failsim powershell install", ended.stderr)
 
     def test_oversized_folder_is_refused(self):
         with open(self.folder / "server.iso", "wb") as image:

@@ -31,6 +31,11 @@ print(next((f"The Python module {name}" for name in sys.argv[1:] if not importli
   skip "$absent is not installed."
 }
 
+# Succeeds if this user may create the namespaces of a sandbox. A container or a chroot often forbids that.
+has_sandbox() { bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc true; }
+
+needs_sandbox() { has_sandbox || skip "PowerShell needs a sandbox, which bubblewrap cannot create here."; }
+
 # run_pytest ARGUMENT...: runs pytest, after needs_python, so that it names each case that it skips.
 run_pytest() {
   PYTHONPATH=$_skips/plugin${PYTHONPATH:+:$PYTHONPATH} PYTHONDONTWRITEBYTECODE=1 "$python" -m pytest -p name_skips "$@"

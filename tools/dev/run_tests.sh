@@ -2,37 +2,19 @@
 # shellcheck shell=bash disable=SC2154
 
 # run_tests PRESET [CTEST ARGUMENT...]: runs the tests of a test preset and prints, as its last line,
-# "N passed, N failed". Fails if a test failed, or if no test was found.
+# "N passed, N failed, N skipped". Fails if a test failed, or if no test was found.
 run_tests() {
-  local preset=$1 status=0
+  local preset=$1 status=0 bytes=$((1 << 30))
   local report=$logs/junit-$preset.xml
   shift
   rm -f "$report"
-  env -C "$root" ctest --preset "$preset" --output-junit "$report" "$@" || status=$?
+  # By default, ctest keeps only the start of a test's output, and skips are named at its end.
+  env -C "$root" ctest --preset "$preset" --output-junit "$report" \
+    --test-output-size-passed "$bytes" --test-output-size-failed "$bytes" "$@" || status=$?
   [[ -f $report ]] || die "ctest wrote no report for preset $preset; its message is above."
   _failed_output "$preset" >>"$logs/failed-tests.log"
-  _count_results "$report"
+  python3 "$root/tests/skips/report.py" "$report" || status=$?
   return "$status"
-}
-
-# A test that chose to skip, or is disabled, has neither passed nor failed: it is named above the
-# counts. One whose executable is missing has failed.
-_count_results() {
-  awk '
-    function attribute(key) {
-      return match($0, key "=\"[^\"]*\"") ? substr($0, RSTART + length(key) + 2, RLENGTH - length(key) - 3) : ""
-    }
-    /<testcase / {
-      name = attribute("name"); status = attribute("status")
-      if (status == "run") passed++
-      if (status == "fail") { failed++; print "failed: " name }
-      if (status == "disabled") print "disabled: " name
-    }
-    /<skipped / && status == "notrun" {
-      if (attribute("message") ~ /^SKIP_/) print "skipped: " name
-      else { failed++; print "failed, not run: " name }
-    }
-    END { printf "%d passed, %d failed\n", passed, failed }' "$1"
 }
 
 # _failed_output PRESET: the end of the output of each test that failed in the last run of the preset, so

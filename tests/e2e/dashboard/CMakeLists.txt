@@ -11,5 +11,5 @@ foreach(head ${heads})
   endif()
   add_test(NAME ${test}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> dashboard_test.js ${name})
-  set_tests_properties(${test} PROPERTIES LABELS e2e COST 200)
+  set_tests_properties(${test} PROPERTIES LABELS e2e COST 200 SKIP_RETURN_CODE 77)
 endforeach()

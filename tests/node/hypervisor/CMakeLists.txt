@@ -34,8 +34,6 @@ failsim_test(hypervisor_test
   LIBS two_hypervisors
   LABELS unit threads)
 
-if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND NOT SANITIZE)
-  add_test(NAME PageStamp.TheNodeHasAvx2Loops
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vector_loops.sh $<TARGET_FILE:failsim-node>)
-  set_tests_properties(PageStamp.TheNodeHasAvx2Loops PROPERTIES LABELS unit)
-endif()
+add_test(NAME PageStamp.TheNodeHasAvx2Loops
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/vector_loops.sh $<TARGET_FILE:failsim-node> $<BOOL:$<1:${SANITIZE}>>)
+set_tests_properties(PageStamp.TheNodeHasAvx2Loops PROPERTIES LABELS unit SKIP_RETURN_CODE 77)

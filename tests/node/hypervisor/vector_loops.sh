@@ -1,7 +1,12 @@
 #!/usr/bin/env bash
-# vector_loops.sh PROGRAM: checks that the loops which fill and verify guest pages have AVX2 variants in the
+# vector_loops.sh PROGRAM IS_SANITIZED: checks that the loops which fill and verify guest pages have AVX2 variants in the
 # program, and that these use the 256-bit registers.
 set -euo pipefail
+source "$(dirname "${BASH_SOURCE[0]}")/../../skips/needs.sh"
+
+[[ $(uname -m) == x86_64 ]] || skip "Only x86-64 has AVX2."
+(($2 == 0)) || skip "A sanitized build is not vectorised."
+needs objdump
 
 program=$1
 symbols=$(objdump --syms "$program")

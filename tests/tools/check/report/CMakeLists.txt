@@ -8,11 +8,8 @@ failsim_test(history_fuzz_test
   LIBS report explore story
   LABELS unit)
 
-# The page's model runs without a browser, where there is a program for it.
-find_program(NODE_JS NAMES nodejs node)
-if(NODE_JS)
-  add_test(NAME ReportPage.SaysWhatHoldsAtAMoment
-    COMMAND ${NODE_JS} ${CMAKE_CURRENT_SOURCE_DIR}/page_test.js
-      ${PROJECT_SOURCE_DIR}/tools/check/report/page/model.js)
-  set_tests_properties(ReportPage.SaysWhatHoldsAtAMoment PROPERTIES LABELS unit)
-endif()
+# The page's model runs without a browser.
+add_test(NAME ReportPage.SaysWhatHoldsAtAMoment
+  COMMAND ${run_or_skip} node ${CMAKE_CURRENT_SOURCE_DIR}/page_test.js
+    ${PROJECT_SOURCE_DIR}/tools/check/report/page/model.js)
+set_tests_properties(ReportPage.SaysWhatHoldsAtAMoment PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
