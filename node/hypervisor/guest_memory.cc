@@ -18,13 +18,12 @@ constexpr std::size_t kHugePageBytes = std::size_t{2} << 20;
 constexpr std::size_t kPrefaultBytes = std::size_t{8} << 20;  // between two looks at the abort flag
 
 bool populate(std::byte* from, std::size_t bytes) {
-#ifdef MADV_POPULATE_WRITE
-  while (madvise(from, bytes, MADV_POPULATE_WRITE) != 0) {
+  constexpr int kPopulateWrite = 23;  // The headers of glibc 2.28 lack MADV_POPULATE_WRITE.
+  while (madvise(from, bytes, kPopulateWrite) != 0) {
     if (errno == EINTR || errno == EAGAIN) continue;
     if (errno != EINVAL) return false;
     break;  // a kernel before 5.14: touch each page below
   }
-#endif
   for (std::size_t offset = 0; offset < bytes; offset += kPageBytes) {
     auto* byte = reinterpret_cast<volatile unsigned char*>(from + offset);
     *byte = *byte;

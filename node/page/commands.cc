@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "cluster/request/form.h"
+#include "node/base/system_calls.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {
@@ -113,7 +114,7 @@ int Commands::spawn(const Words& words, Child& child) const {
   ::posix_spawn_file_actions_init(&files);
   ::posix_spawn_file_actions_adddup2(&files, child.output.get(), STDOUT_FILENO);
   ::posix_spawn_file_actions_adddup2(&files, child.messages.get(), STDERR_FILENO);
-  ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+  close_descriptors_from(STDERR_FILENO + 1, files);
   posix_spawnattr_t attributes;
   ::posix_spawnattr_init(&attributes);
   sigset_t none;

@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "node/base/system_calls.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -30,7 +31,7 @@ namespace {
     ::fcntl(kInheritedListener, F_SETFD, 0);
   }
   // Asio does not open its sockets with close-on-exec.
-  ::closefrom(place.listener >= 0 ? kInheritedListener + 1 : kInheritedListener);
+  close_descriptors_from(place.listener >= 0 ? kInheritedListener + 1 : kInheritedListener);
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);

@@ -10,6 +10,7 @@ failsim_test(runtime_test
     recorder_test.cc
     release_queue_test.cc
     storage_writer_test.cc
+    system_calls_test.cc
     unite_test.cc
   LIBS node_lib
   LABELS unit threads)

@@ -18,6 +18,7 @@
 #include <sys/types.h>
 #include <unistd.h>
 
+#include "node/base/system_calls.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/client/lockstep_protocol.h"
 
@@ -46,7 +47,7 @@ class RunClock {
   // Until the result is destroyed, time skips only while the program, its descendants and the
   // thread `watcher` are blocked. If they wait for nothing that failsim sees, time follows real
   // time.
-  [[nodiscard]] std::shared_ptr<void> watch(pid_t program, pid_t watcher = ::gettid());
+  [[nodiscard]] std::shared_ptr<void> watch(pid_t program, pid_t watcher = current_thread_id());
   // Takes a turn until the result is destroyed, for example to start a program and to watch it
   // before any time passes. The handler of an interception must not call it.
   [[nodiscard]] std::shared_ptr<void> hold();

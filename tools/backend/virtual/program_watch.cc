@@ -17,6 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "node/base/system_calls.h"
 #include "storage/posix_file.h"
 #include "tools/backend/client/lockstep_protocol.h"
 
@@ -174,7 +175,7 @@ bool ProgramWatch::are_all_blocked() {
 }
 
 bool ProgramWatch::is_blocked(pid_t process) {
-  const pid_t self = ::gettid();
+  const pid_t self = current_thread_id();
   return std::ranges::none_of(task_ids_in(proc_folder(process) + "/task"), [&](pid_t thread) {
     return thread != self && can_run(process, thread);
   });

@@ -10,6 +10,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/typed.h"
+#include "node/base/system_calls.h"
 #include "node/page/tickets.h"
 #include "tools/analysis/watch/top.h"
 #include "tools/backend/birth.h"
@@ -30,7 +31,7 @@ bool open_in_browser(const std::string& link, const fs::path& directory) {
   posix_spawn_file_actions_t files;
   ::posix_spawn_file_actions_init(&files);
   ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-  ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+  close_descriptors_from(STDERR_FILENO + 1, files);
   posix_spawnattr_t apart;  // Control-C here is not meant for the browser
   ::posix_spawnattr_init(&apart);
   ::posix_spawnattr_setflags(&apart, POSIX_SPAWN_SETSID);

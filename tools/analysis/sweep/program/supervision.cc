@@ -8,6 +8,7 @@
 #include <sys/eventfd.h>
 
 #include "cluster/base/units.h"
+#include "node/base/system_calls.h"
 #include "storage/posix_file.h"
 #include "tools/analysis/sweep/program/process_status.h"
 #include "tools/analysis/sweep/run_clock.h"
@@ -177,7 +178,7 @@ class Supervision {
   const LaunchCopy& launch_;
   RunClock& clock_;
   const ProgramStart& start_;
-  const pid_t thread_ = ::gettid();
+  const pid_t thread_ = current_thread_id();
   const FileDescriptor launched_{::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
   const std::chrono::steady_clock::time_point real_began_ = std::chrono::steady_clock::now();
   RunClock::Nanoseconds began_{0};
