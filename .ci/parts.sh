@@ -5,6 +5,8 @@ source "$(dirname "${BASH_SOURCE[0]}")/../tools/dev/lib.sh"
 source "$root/tools/dev/run_tests.sh"
 source "$root/tests/skips/allowed.sh"
 export FAILSIM_CMAKE_ARGS="${FAILSIM_CMAKE_ARGS:-} -DWERROR=ON"
+# A package that apt cannot install must fail the run, and not change what it tests.
+export FAILSIM_TOOLCHAIN=apt
 
 # Installs everything that a test would otherwise be skipped for. What cannot be installed fails this part.
 part_setup() {

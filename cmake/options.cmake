@@ -52,7 +52,7 @@ if(LLD)
 endif()
 
 # Clang spends much of its time allocating. It is faster with the allocator that the programs use, and with huge pages.
-find_library(FAILSIM_ALLOCATOR NAMES mimalloc libjemalloc.so.2 REQUIRED)
+find_library(FAILSIM_ALLOCATOR NAMES mimalloc jemalloc REQUIRED)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${FAILSIM_ALLOCATOR} MIMALLOC_LARGE_OS_PAGES=1)
 endif()
@@ -69,7 +69,7 @@ endif()
 
 # Found here, once, because an imported target is visible only below the folder that found it.
 find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED COMPONENTS json)
+find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json)
 find_package(RocksDB REQUIRED)
 find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto SSL)
 find_package(CLI11 REQUIRED)

@@ -89,8 +89,31 @@ conda_programs() {
 # copy_package DIR: puts the package there: FAILSIM_PACKAGE if that is set, or else what tools/package builds.
 copy_package() {
   local package=${FAILSIM_PACKAGE:-}
-  [[ -n $package ]] || package=$("$root/tools/package")
+  [[ -n $package ]] || package=$("$root/tools/package" deb)
   install -D -m 644 "$package" "$1/$(dpkg-deb --showformat='${Package}_${Version}_${Architecture}.deb' --show "$package")"
+}
+
+# expect_hardened PREFIX: the installed programs must have the marks of cmake/hardening.cmake.
+expect_hardened() {
+  local program mark
+  for program in "$1"/bin/failsim "$1"/libexec/failsim/failsim-{node,remote}; do
+    for mark in __stack_chk_fail '_chk@' GNU_RELRO 'Flags:.* NOW' 'Flags:.* PIE' 'GNU_STACK.* RW '; do
+      expect_output "$mark" readelf --wide --dyn-syms --dynamic --segments "$program"
+    done
+  done
+}
+
+# expect_same_runs FAILSIM FAILSIM: twenty seeds must give the same trace hashes with both programs.
+expect_same_runs() {
+  local seed program hashes
+  for seed in {1..20}; do
+    hashes=()
+    for program; do
+      hashes+=("$(XDG_STATE_HOME=$work/state "$program" explore --seed "$seed" --keep '' --output json |
+        grep -oP '"trace\w*":"[^"]+"')")
+    done
+    [[ ${hashes[0]} == "${hashes[1]}" ]] || die "seed $seed gives different runs: ${hashes[*]}"
+  done
 }
 
 # offline COMMAND...: runs the command in the test's network namespace, which has no route to the outside.

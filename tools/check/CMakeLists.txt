@@ -13,7 +13,6 @@ add_library(invariants STATIC
   invariants/trouble.cc)
 target_link_libraries(invariants PUBLIC cluster)
 
-find_package(Boost 1.81 REQUIRED COMPONENTS json)
 
 add_library(history STATIC
   answer.cc
