@@ -1,44 +1,27 @@
-"""One cluster for the whole session, reset for each test. Needs failsim on the PATH."""
-import json
-import subprocess
-import urllib.request
+"""Loads the pytest plugin that comes with the failsim on the PATH, and with it the fixture `cluster`.
+
+You do not need this file if you have installed failsim's Python package with pip.
+"""
+import shutil
+import sys
+from pathlib import Path
+from unittest import mock
 
 import pytest
 
+program = shutil.which("failsim")
+if program is None:
+    raise FileNotFoundError("The program failsim is not on the PATH.")
+sys.path.append(str(Path(program).resolve().parents[1] / "share/failsim/python"))
 
-class Cluster:
-    def __init__(self, folder):
-        self.directory = folder / "cluster"
-        self.ready_file = folder / "ready.json"
-        self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+# A package manager would not remove bytecode from failsim's installation.
+with mock.patch.object(sys, "dont_write_bytecode", True):
+    from failsim import Cluster, pytest_plugin
 
-    def failsim(self, *words):
-        """Runs a verb and returns its JSON; a failure raises."""
-        command = ["failsim", "--dir", self.directory, "--output", "json", *words]
-        return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
-
-    def ask(self, path, body=None):
-        """GET, or POST with a body; a refusal raises HTTPError."""
-        ready = json.loads(self.ready_file.read_text())
-        node = ready["nodes"][0]
-        request = urllib.request.Request(
-            f"http://{node['address']}:{node['api_port']}{path}",
-            data=None if body is None else json.dumps(body).encode(),
-            headers={"Authorization": f"Bearer {ready['token']}"},
-        )
-        with self.http.open(request) as answer:
-            return json.load(answer)
+__all__ = ["Cluster"]
 
 
-@pytest.fixture(scope="session")
-def running_cluster(tmp_path_factory):
-    cluster = Cluster(tmp_path_factory.mktemp("failsim"))
-    cluster.failsim("up", "--detach", "--seed", "1", "--ready-file", cluster.ready_file)
-    yield cluster
-    cluster.failsim("down", "--purge")
-
-
-@pytest.fixture
-def cluster(running_cluster):
-    running_cluster.failsim("reset")
-    return running_cluster
+# Unlike `pytest_plugins`, this hook also works in the conftest.py of a subfolder.
+def pytest_plugin_registered(manager: pytest.PytestPluginManager) -> None:
+    if not manager.is_registered(pytest_plugin):
+        manager.register(pytest_plugin)
