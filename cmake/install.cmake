@@ -17,6 +17,8 @@ add_custom_command(OUTPUT ${made}/changelog.gz
   DEPENDS ${PROJECT_SOURCE_DIR}/cmake/changelog VERBATIM)
 add_custom_target(installed_files ALL DEPENDS ${made}/failsim.1.gz ${made}/changelog.gz)
 install(FILES ${made}/failsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
+add_dependencies(installed_files openapi_file)
+install(FILES ${made}/openapi.json DESTINATION ${CMAKE_INSTALL_DATADIR}/failsim)
 
 set(completion ${PROJECT_SOURCE_DIR}/tools/cli/completion)
 install(FILES ${completion}/failsim.bash RENAME failsim
@@ -35,6 +37,8 @@ set(shared_files
   tests/examples=${CMAKE_INSTALL_DOCDIR}/examples
   tests/scenarios=${data}/scenarios
   tools/analysis/explore/campaign=${data}/campaign
+  tools/windows/install-powershell=${data}/install-powershell
+  tools/python=${data}/python
   tools/windows/monitoring=${data}/monitoring
   tools/windows/powershell=${data}/powershell
   tools/analysis/sweep/overrides=${data}/sweep

@@ -17,6 +17,18 @@ target_link_libraries(evidence PUBLIC cluster Boost::json)
 add_library(http_routes STATIC api/answer_faults.cc api/routes.cc)
 target_link_libraries(http_routes PUBLIC model)
 
+# The nodes serve the OpenAPI document, and the build writes it to a file for client generators.
+add_library(openapi STATIC api/openapi.cc api/openapi_schemas.cc api/route_help.cc api/shape_table.cc api/shapes.cc)
+target_link_libraries(openapi PUBLIC http_routes Boost::json)
+add_executable(write-openapi api/openapi_main.cc)
+target_link_libraries(write-openapi PRIVATE openapi)
+set_target_properties(write-openapi PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/installed/openapi.json
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${PROJECT_BINARY_DIR}/installed
+  COMMAND write-openapi ${PROJECT_BINARY_DIR}/installed/openapi.json
+  DEPENDS write-openapi VERBATIM)
+add_custom_target(openapi_file DEPENDS ${PROJECT_BINARY_DIR}/installed/openapi.json)
+
 add_library(node_lib STATIC
   api/api.cc
   api/api_cluster_log.cc
@@ -48,7 +60,6 @@ add_library(node_lib STATIC
   api/metrics.cc
   api/model_json.cc
   api/model_metrics.cc
-  api/openapi.cc
   api/problem_list.cc
   api/render.cc
   api/request_coalescer.cc
@@ -85,7 +96,7 @@ add_library(node_lib STATIC
   transport/outgoing_link.cc
   transport/peer_links.cc)
 target_link_libraries(node_lib
-  PUBLIC cluster storage guard power incident action_journal record_journal http_routes asio Boost::json Threads::Threads project_options)
+  PUBLIC cluster storage guard power incident action_journal record_journal http_routes openapi asio Boost::json Threads::Threads project_options)
 if(TARGET hypervisor)
   target_link_libraries(node_lib PUBLIC hypervisor)
 endif()

@@ -1,9 +1,6 @@
 #include "node/api/routes.h"
 
 #include <algorithm>
-#include <map>
-
-#include "node/model/classes.h"
 
 namespace failsim::node {
 namespace {
@@ -266,7 +263,7 @@ constexpr HttpRoute kRoutes[] = {
      "key: string, prefix: string", "", "Record[]", "/v1/computers/node-1/records/HotFix"},
     {"announceShutdown", "POST", "/v1/computers/{node}/announce-shutdown",
      "write event 1074 to a computer's System log, which precedes a shutdown that nobody waits for",
-     "", "restarts: boolean", "any", "", Role::kBreak},
+     "", "restarts: boolean", "Nothing", "", Role::kBreak},
     // From here on no fault scripts an answer.
     {"injectFault", "POST", "/v1/faults",
      "inject a fault; with `id`, inject or extend it only on the node process that receives the "
@@ -376,123 +373,6 @@ constexpr HttpRoute kRoutes[] = {
      "what: string, fault: integer, order!: string, by: string", "Nothing", "", std::nullopt},
 };
 
-constexpr HttpShape kShapes[] = {
-    {"Status",
-     "cluster: string, quorum: boolean, leader: string?, profile: string, nodes: NodeState[]"},
-    {"Quorum",
-     "quorum: boolean, seen_by: string, votes: integer, votes_needed: integer, "
-     "votes_present: integer, may_fail: integer, copies: integer, is_dynamic: boolean, "
-     "is_settled: boolean, "
-     "is_forced: boolean, is_prevented: boolean, recovery_epoch: integer, lacks: Entry?, "
-     "next_node: string, nodes: Vote[], witness: Vote?"},
-    {"Vote",
-     "name: string, id: integer, weight: integer, votes: integer, is_present: boolean, "
-     "is_needed: boolean, may_stop: boolean, generation: integer, has_joined: boolean"},
-    {"Entry", "term: integer, index: integer"},
-    {"Account",
-     "cluster: string, condition: string, now: string, now_ms: integer, since: string?, headline: "
-     "string, all_clear: boolean, incidents: Incident[], problems: any[], notes: string[]"},
-    {"Incident",
-     "id: integer, impact: string, start: string, start_ms: integer, end: string?, duration_ms: "
-     "integer, cause: Cause, steps: any[], affected: any[], failed_jobs: integer[], summary: "
-     "string[]"},
-    {"Cause", "kind: string, text: string, faults: integer[], line: string?, object: string?"},
-    {"MigrationAccount",
-     "job: integer, vm: string, source: string?, target: string?, outcome: string, headline: "
-     "string, start: string, start_ms: integer, end: string?, duration_ms: integer, downtime_ms: "
-     "integer, cause: Cause?, steps: any[], affected: any[], rounds: any[], summary: string[], "
-     "notes: string[]"},
-    {"StateRows", "rows: StateRow[]"},
-    {"StateRow", "key: string, value?: string"},
-    {"NodeState",
-     "name: string, state: enumeration, status_information: enumeration, pid: integer?, "
-     "guests: integer?, address: string"},
-    {"Begun", "task: integer"},
-    {"Nothing", ""},
-    {"ResetStep",
-     "nodes: string[], groups: integer, settings: integer, remaining: string, task: integer"},
-    {"Placement", "vm: string, owner_node: string?, plan: string?, nodes: PlacedNode[]"},
-    {"PlacedNode",
-     "name: string, will_do: boolean, reason: string, vms: integer, memory_free_bytes: integer"},
-    {"Clock", "time: string, advanced_ms: integer"},
-    {"MigrationCheck",
-     "vm: string, from: string?, to: string, is_migratable: boolean, return_value: enumeration, "
-     "would_wait: boolean, failed_checks: FailedCheck[]"},
-    {"FailedCheck", "check: string, return_value: enumeration, message: string, next: string"},
-    {"Forecast",
-     "vm: string, from: string, to: string, converges: boolean, succeeds: boolean, "
-     "post_copy: boolean, rounds: integer, bytes_sent: integer, total_ms: integer, "
-     "downtime_ms: integer, dirty_bytes_per_second: integer, working_set_bytes: integer, "
-     "sent_bytes_per_second: integer, throttle_percent: integer, is_watched: boolean, "
-     "not_converging: string, link_basis: string, memory_bytes: integer, setup_ms: integer"},
-    {"Controlled", "return_value: enumeration, task: integer?, message: string"},
-    {"JobError", "return_value: integer, error: any"},
-    {"StateChange", "return_value: enumeration, job_state: enumeration, error?: Error"},
-    {"Property",
-     "name: string, value: any, type: string, minimum: any, maximum: any, default: any, "
-     "unit: string, access: string, no_meaning: string?, private_name: string?"},
-    {"Event",
-     "number: integer, time: string, node: string?, kind: string, object: string, "
-     "level: enumeration, event_id: integer?, windows_event_ids: integer[], message: string"},
-    {"ClusterLog", "text: string"},
-    {"LogEntry",
-     "time: string, event_id: integer, level: enumeration, provider: string, log: string, "
-     "meaning: string, event: Event?, properties: string[], message: string, record_id: integer, "
-     "computer: string, provider_guid: string, task: enumeration, keywords: integer, "
-     "data: LogDatum[], has_user_data: boolean, like_windows: boolean"},
-    {"LogDatum", "name: string, value: string"},
-    {"Fault",
-     "id: integer, node: string, order: string, kind: string, by: string, undo: string, "
-     "remaining_ms: integer, hits?: integer, performed?: integer"},
-    {"Snapshot",
-     "type: string, number: integer, pending: integer, time: string, cluster: any, nodes: any, "
-     "groups: any, vms: any, volumes: any, migrations: any, problems: any"},
-    {"Record", "key: string, revision: integer, fields: any"},
-    {"RecordChange",
-     "class: string, key: string, revision?: integer, fields?: any, remove?: boolean"},
-    {"WrittenRecords", "records: Record[]"},
-    {"WmiResult", "instances: WmiInstance[], types: any, unknown_properties: string[]"},
-    {"WmiInstance", "namespace: string, class: string, path: string, keys: any, properties: any"},
-    {"WmiOutput", "output: any, types: any, ignored: string[], pending: WmiPending?"},
-    {"WmiPending", "task: integer, waited_ms: integer"},
-    {"NodeProcess", "node: string, pid: integer"},
-    {"Computers", "cluster: string, clock: Clock, settings: any, computers: Computer[]"},
-    {"Computer",
-     "name: string, id: integer, state: string, service: string, answers_ping: boolean, "
-     "is_unreachable: boolean, is_changing: boolean, is_shutdown_scheduled: boolean, booted: "
-     "string?, node: Node?"},
-    {"Waited", "condition: string, waited_ms: integer"},
-    {"ResetCounts", "faults: integer, nodes: integer, groups: integer, properties: integer"},
-    {"SavedSnapshot", "name: string, time: string?, nodes: integer?, vms: integer?"},
-    {"DeletedSnapshot", "name: string"},
-    {"TimeRun", "duration_ms: integer"},
-    {"ClockState", "is_paused: boolean"},
-    {"Health", "quorum: boolean"},
-    {"Ticket", "node: string, ticket: string"},
-    {"Key", "key: string"},
-    {"Printed", "exit: integer, output: string, messages: string"},
-    {"Refusal", "error: Error"},
-};
-
-// Adds the shape of a class of the object model, and those of the classes that it embeds.
-void add_shape(const model::Class& type, std::map<std::string_view, std::string>& shapes) {
-  std::string fields;
-  for (const model::Property& property : type.properties) {
-    if (property.names.json.empty()) continue;
-    const model::Type& of = property.type;
-    std::string_view name = is_integer(of.kind) ? "integer" : "string";
-    if (of.kind == model::Kind::kFlag || of.kind == model::Kind::kEnum) name = kind_name(of.kind);
-    if (of.kind == model::Kind::kEmbedded) {
-      name = of.target->schema;
-      add_shape(*of.target, shapes);
-    }
-    fields.append(fields.empty() ? "" : ", ").append(property.names.json).append(": ").append(name);
-    fields.append(of.is_list ? "[]" : "").append(of.is_nullable ? "?" : "");
-  }
-  // A node adds its own transport counters when it is asked for itself.
-  shapes[type.schema] = &type == &model::kNode ? fields + ", transport?: any" : fields;
-}
-
 std::string_view trimmed(std::string_view text) {
   while (text.starts_with(' ')) text.remove_prefix(1);
   return text;
@@ -543,22 +423,6 @@ std::optional<std::size_t> scriptable_number(std::string_view operation) {
     if (routes[number].operation == operation) return number;
   }
   return std::nullopt;
-}
-
-std::span<const HttpShape> http_shapes() {
-  static const auto kOfModel = [] {
-    std::map<std::string_view, std::string> shapes;
-    for (const model::Class* type : model::classes()) {
-      if (!type->schema.empty()) add_shape(*type, shapes);
-    }
-    return shapes;
-  }();
-  static const auto kAll = [] {
-    std::vector<HttpShape> all(std::begin(kShapes), std::end(kShapes));
-    for (const auto& [name, fields] : kOfModel) all.push_back({name, fields});
-    return all;
-  }();
-  return kAll;
 }
 
 std::vector<HttpField> fields_of(std::string_view text) {

@@ -35,15 +35,9 @@ const HttpRoute* find_route(std::string_view method, std::string_view target);
 std::span<const HttpRoute> scriptable_routes();
 std::optional<std::size_t> scriptable_number(std::string_view operation);
 
-// An object that is answered: "name: string, guest: Guest?". A type is string, integer, boolean,
-// enumeration ({value, name}), any, or a shape; "?" says that it may be null, "[]" that it is a
-// list. "error?: Error" may be missing.
-struct HttpShape {
-  std::string_view name;
-  std::string_view fields;
-};
-std::span<const HttpShape> http_shapes();
-
+// Fields are declared as "name: string, guest: Guest?". A type is string, integer, boolean, scalar
+// (a string or an integer), enumeration ({value, name}), any, or a shape of shapes.h. After a type,
+// "?" allows null and "[]" makes a list. The field "error?: Error" may be missing.
 struct HttpField {
   std::string_view name;
   std::string_view type;  // without its marks

@@ -30,8 +30,10 @@ constexpr Enum kHealthState{
     "HealthState", Kind::kUint16, kHealthStates, [](std::uint32_t health) {
       return std::string(health == kHealthOk ? "OK" : "Non-recoverable error");
     }};
+// A job also lists rejected requests. 0, 7 and 32768 stand for the invalid and the reserved ranges.
+constexpr std::uint32_t kRequestedStates[] = {0, 2, 3, 4, 5, 6, 7, 32768};
 constexpr Enum kRequestedState{
-    "RequestedState", Kind::kUint16, kRange<2, 6>,
+    "RequestedState", Kind::kUint16, kRequestedStates,
     [](std::uint32_t state) { return std::string(requested_state_name(state)); }};
 constexpr std::uint32_t kReturnValues[] = {0,     4096,  4098,  32768, 32769, 32770, 32771,
                                            32772, 32773, 32774, 32775, 32776, 32777, 32778};

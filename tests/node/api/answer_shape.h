@@ -7,7 +7,7 @@
 
 #include <boost/json/value.hpp>
 
-#include "node/api/routes.h"
+#include "node/api/shapes.h"
 
 namespace failsim::node {
 
@@ -39,7 +39,7 @@ inline std::string unlike(const boost::json::value& value, std::string_view type
   const auto shape = std::find_if(shapes.begin(), shapes.end(),
                                   [type](const HttpShape& one) { return one.name == type; });
   if (shape == shapes.end()) return "is of an unknown shape, " + std::string(type);
-  const std::vector<HttpField> fields = fields_of(shape->fields);
+  const std::vector<ShapeField>& fields = shape->fields;
   for (const HttpField& field : fields) {
     const boost::json::value* const found = value.get_object().if_contains(field.name);
     if (found == nullptr && field.may_be_missing) continue;
@@ -50,7 +50,8 @@ inline std::string unlike(const boost::json::value& value, std::string_view type
     const auto is_it = [name = std::string_view(key)](const HttpField& field) {
       return field.name == name;
     };
-    const bool is_known = type == "Event" || std::any_of(fields.begin(), fields.end(), is_it);
+    const bool is_known =
+        shape->has_other_fields || std::any_of(fields.begin(), fields.end(), is_it);
     if (!is_known) return "has a field that is not declared: " + std::string(key);
   }
   return "";

@@ -34,16 +34,11 @@ TEST(OpenApi, OperationsHaveNamesOfTheirOwn) {
 
 TEST_F(ApiTest, TellsWhatItTakes) {
   ASSERT_EQ(send("GET", "/v1/openapi.json"), 200u);
-  const json::value& migrate = answer().at("paths").at("/v1/vms/{vm}/migrate").at("post");
-  const json::value& body =
-      migrate.at("requestBody").at("content").at("application/json").at("schema");
-  EXPECT_EQ(body.at("properties").at("max_rounds").at("type"), "integer");
-  EXPECT_EQ(body.at("properties").at("compression").at("enum"),
-            json::value(json::array{"off", "zstd"}));
-  const json::value& create = answer().at("paths").at("/v1/vms").at("post");
-  EXPECT_EQ(
-      create.at("requestBody").at("content").at("application/json").at("schema").at("required"),
-      json::value(json::array{"name"}));
+  const json::value& schemas = answer().at("components").at("schemas");
+  const json::value& migrate = schemas.at("MigrateRequest").at("properties");
+  EXPECT_EQ(migrate.at("max_rounds").at("type"), json::parse(R"(["integer", "null"])"));
+  EXPECT_EQ(migrate.at("compression").at("enum"), json::parse(R"(["off", "zstd", null])"));
+  EXPECT_EQ(schemas.at("CreateVmRequest").at("required"), json::parse(R"(["name"])"));
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 
 #include "cluster/fault/kind.h"
 #include "cluster/property/property_table.h"
-#include "node/api/routes.h"
+#include "node/api/shapes.h"
 #include "tests/tools/program.h"
 #include "tools/cli/exit_codes.h"
 
@@ -90,7 +90,7 @@ TEST(Promises, EveryRouteIsStillServed) {
 TEST(Promises, EveryAnswerHasItsFields) {
   std::set<std::string> answered;
   for (const node::HttpShape& shape : node::http_shapes()) {
-    for (const node::HttpField& field : node::fields_of(shape.fields)) {
+    for (const node::HttpField& field : shape.fields) {
       answered.insert(std::string(shape.name) + " " + std::string(field.name));
     }
   }
