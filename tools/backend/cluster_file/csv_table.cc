@@ -7,6 +7,7 @@
 #include "cluster/property/property_table.h"
 #include "cluster/property/value_words.h"
 #include "tools/backend/cluster_file/csv_values.h"
+#include "tools/base/csv.h"
 
 namespace failsim::whatif {
 namespace {
@@ -256,6 +257,7 @@ std::optional<CsvRecord> CsvTable::next() {
   const bool is_short = row->cells.size() < needed_cells_;
   if (!is_short && width(row->cells) <= columns) {
     row->cells.resize(records_.header().cells.size());
+    for (std::string& cell : row->cells) cell = std::string(cli::without_formula_guard(cell));
     return row;
   }
   problem_ = {{row->line, 1},

@@ -1,6 +1,7 @@
 // events: what happened, one line each.
 #include <algorithm>
 #include <deque>
+#include <iostream>
 #include <limits>
 
 #include <unistd.h>
@@ -96,7 +97,8 @@ class EventPrinter {
       line += (line.empty() ? "" : "  ") + plain(values.back());
     }
     if (context_.json()) return context_.output().data(fields);
-    context_.output().line(context_.options().csv ? csv_record(values) : line);
+    if (!context_.options().csv) return context_.output().line(line);
+    std::cout << csv_record(values) << "\n" << std::flush;
   }
 
  private:

@@ -69,6 +69,12 @@ TEST(CsvInventory, IsTheSameHoweverItWasSaved) {
   }
 }
 
+TEST(CsvInventory, ReadsTheNamesThatVmListWrites) {
+  const std::string read =
+      inventory_of({{"f", "name,state,owner_node,memory_bytes\n'+a,TurnedOff,A,1073741824\n"}});
+  EXPECT_TRUE(read.ends_with("  \"+a\": {owner: A, memory: 1GiB, state: off}\n")) << read;
+}
+
 TEST(CsvInventory, TakesTheUnitFromTheNameOfTheColumn) {
   for (const char* text :
        {"VM;Host;RAM (GB)\nweb;A;1,125\n", "Name,Host,MemoryGB\nweb,A,1.125\n",
