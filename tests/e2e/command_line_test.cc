@@ -72,6 +72,15 @@ TEST_F(EverydayCommands, ListsAreFilteredInEveryFormat) {
   EXPECT_TRUE(says(run_text("node show HV01").out, "memory in use  8 MiB\n"));
 }
 
+TEST_F(EverydayCommands, AFailedDrainIsReportedOnce) {
+  object("node pause HV02");
+  object("node pause HV03");
+  const Outcome failed = run_text("node pause HV01 --drain");
+  EXPECT_EQ(failed.exit, exit_code(Code::kOperationAborted));
+  EXPECT_TRUE(failed.err.starts_with("failsim: No other node can take VM")) << failed.err;
+  EXPECT_EQ(failed.err.find('\n'), failed.err.size() - 1) << failed.err;
+}
+
 TEST_F(EverydayCommands, AllActsOnTheObjectsToWhichTheCommandApplies) {
   EXPECT_EQ(run("vm start --all").exit, 0);
   expect_refused("migrate --all --to node-9", 105, Code::kNodeNotFound);

@@ -292,9 +292,8 @@ void follow_drain(Context& context, const std::string& node, std::uint64_t task)
     progress.draw(node + ": " + drain_summary(row.as_object()));
   }
   progress.clear();
-  const json::object ended = wait_for_task(context.client(), task);
+  require_success(wait_for_task(context.client(), task));
   if (!context.json()) warn_if_in_use(context, node);
-  require_success(ended);
 }
 
 int pause(Context& context, const Arguments& arguments) {
