@@ -1,7 +1,5 @@
 // Runs the dashboard's actions. Each action is a failsim command that the node runs and the footer displays.
 import {ask} from './connection.js';
-import {openDialog} from './dialog.js';
-import {button, byId, h, show, small} from './dom.js';
 import {state, tell} from './state.js';
 import {counted, numberText} from './wording.js';
 
@@ -11,7 +9,7 @@ const COMMANDS_AT_ONCE = 4;  // A node runs up to eight.
 
 /** The latest action on several objects. It has a command line for each.
  * @type {Batch | undefined} */
-let batch;
+export let batch;
 
 /** As a shell takes it.
  * @param {string[]} words */
@@ -58,30 +56,4 @@ export async function runEach(commands) {
   await Promise.all(Array.from({length: COMMANDS_AT_ONCE}, work));
   mine.isRunning = false;
   report();
-}
-
-async function saveScenario() {
-  tell({command: commandText(['scenario', 'run', 'dashboard.yaml']), outcome: 'Saving…', hasFailed: false});
-  const href = URL.createObjectURL(new Blob([await ask('scenario')], {type: 'application/yaml'}));
-  Object.assign(document.createElement('a'), {href, download: 'dashboard.yaml'}).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60000);
-  tell({outcome: 'The scenario was downloaded. This command runs it.'});
-}
-
-async function copy() {
-  await navigator.clipboard.writeText(state.command === batch?.summary ? batch.lines.join('\n') : state.command);
-  tell({outcome: 'Copied.', hasFailed: false});
-}
-
-export function showFooter() {
-  const shown = batch && (batch.isRunning || state.command === batch.summary) && batch;
-  show(byId('footer'),
-      small(state.command ? 'Equivalent command:' : 'Each click shows its command here.'),
-      state.command && h('code', {id: 'command'}, state.command),
-      state.command && button('Copy', copy),
-      h('span', {id: 'outcome', role: 'status', class: state.hasFailed ? 'grow bad' : 'grow small'}, state.outcome),
-      shown && shown.isRunning && button('Stop', () => { shown.isStopped = true; }, {key: 'stop'}),
-      shown && shown.failures.length > 0 &&
-          button('Show failures', () => openDialog('Failed commands', h('pre', {tabindex: 0}, shown.failures.join('\n'))), {key: 'failures'}),
-      state.cluster.stage.world !== 'recording' && button('Save as scenario', saveScenario, {key: 'save'}));
 }

@@ -7,7 +7,7 @@ import {faultsById, openFaultPicker} from './faults.js';
 import {openNewVm, openWitness} from './menus.js';
 import {LOOK_OF_SEVERITY, MARKS, healthOf, problemsOf, reasons} from './problems.js';
 import {isCurrent, state, tell} from './state.js';
-import {TABLES, openTable} from './tables.js';
+import {TABLES, openTable} from './tabs.js';
 import {counted, numberText} from './wording.js';
 
 /** @typedef {{look: import('./problems.js').Look, text: string, problem?: import('./state.js').Problem}} Pill */

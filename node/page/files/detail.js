@@ -1,30 +1,17 @@
 // The detail pane: the actions and all properties of the selected row, or the actions that several rows have in common.
-import {classOf, labelOf, textOf, valueOf} from './classes.js';
+import {classOf, labelOf} from './classes.js';
 import {button, byId, h, show, small} from './dom.js';
+import {factsOf, tagOf} from './facts.js';
 import {selectAll} from './grid.js';
 import {actionsOf} from './menus.js';
 import {healthOf, problemListOf, tally} from './problems.js';
 import {newQuery} from './query.js';
 import {changed, state, streamedRows} from './state.js';
-import {TABLES, columnsOf} from './tables.js';
+import {TABLES, columnsOf} from './tabs.js';
 import {counted, numberText} from './wording.js';
 
-/** @typedef {import('./state.js').Row} Row */
-
-const NAMES_SHOWN = 8, LONGEST_OPEN_LIST = 4;
+const NAMES_SHOWN = 8;
 const pane = byId('detail'), query = newQuery(changed);
-
-/** @param {import('./problems.js').Health} health */
-export const tagOf = ({look, text}) => text !== '' && h('span', {class: 'tag ' + look}, text);
-
-/** Lists the properties that have a value.
- * @param {import('./classes.js').Property[]} properties @param {Row} row */
-export const factsOf = (properties, row) => h('dl', {}, ...properties.flatMap((property) => {
-  const {name, help} = property, value = valueOf(property, row), text = textOf(name, value);
-  const isLong = Array.isArray(value) && value.length > LONGEST_OPEN_LIST;
-  const items = () => h('details', {}, h('summary', {}, counted(value.length, 'item')), text.replaceAll(', ', '\n'));
-  return text === '' ? [] : [h('dt', {key: name, title: help}, labelOf(name)), h('dd', {key: name}, isLong ? items() : text)];
-}));
 
 /** @param {string} type @param {import('./listing.js').Entry} entry */
 function describeOne(type, {key, row}) {

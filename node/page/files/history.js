@@ -45,12 +45,13 @@ export function noteHistory(events = []) {
 }
 
 /** What something was between the events of a kind, which have `from` and `to`.
- * @param {ClusterEvent[]} events of one object @param {string} kind @param {any} present */
+ * @template Value
+ * @param {ClusterEvent[]} events of one object @param {ClusterEvent['kind']} kind @param {Value} present */
 function spansOf(events, kind, present) {
   const changes = events.filter((event) => event.kind === kind);
   const born = events[0]?.kind === 'vm-created' ? events[0] : state.events[0];
   return [undefined, ...changes].map((began, i) => ({
-    value: began?.to ?? changes[i]?.from ?? present, began, ended: changes.at(i),
+    value: /** @type {Value} */ (began?.to ?? changes[i]?.from ?? present), began, ended: changes.at(i),
     from: ((began ?? born)?.atMs ?? state.timeMs) * MS, to: (changes[i]?.atMs ?? state.timeMs) * MS,
   }));
 }

@@ -1,5 +1,4 @@
 // The dashboard's entry point: logs in, follows the stream, and redraws each part at its own rate.
-import {showFooter} from './actions.js';
 import {showBar, showNotices} from './bar.js';
 import {loadClasses} from './classes.js';
 import {follow, logIn} from './connection.js';
@@ -7,6 +6,7 @@ import {showDialog} from './dialog.js';
 import {byId} from './dom.js';
 import {showDrains} from './drains.js';
 import {showFaults} from './faults.js';
+import {showFooter} from './footer.js';
 import {noteHistory} from './history.js';
 import {showIncidents} from './incidents.js';
 import {showLinks} from './links.js';

@@ -1,7 +1,7 @@
 // The nodes, grouped by site. A small cluster has cards with VMs, which are dragged from one node to another. A large
 // cluster has a compact tile for each node.
-import {tagOf} from './detail.js';
 import {button, byId, h, show, small, unlessSame} from './dom.js';
+import {tagOf} from './facts.js';
 import {reachOf} from './faults.js';
 import {bytesText, nodeColour} from './lanes.js';
 import {move, openNode, openVm} from './menus.js';
@@ -37,7 +37,7 @@ function drag(down, vm) {
     document.body.append(held);
     Object.assign(held.style, {left: x + 'px', top: y + 'px'});
     target?.removeAttribute('data-drop');
-    target = document.elementFromPoint(x, y)?.closest(`.node:not(#node-${state.nodes.get(vm.owner_node)?.id})`);
+    target = document.elementFromPoint(x, y)?.closest(`.node:not(#node-${state.nodes.get(vm.owner_node ?? '')?.id})`);
     target?.setAttribute('data-drop', '');
   }, {signal});
   addEventListener('pointerup', () => {
@@ -110,7 +110,7 @@ byId('nodes').onclick = ({target}) => {
 export function showMap() {
   const faults = state.cluster.faults?.map(reachOf) ?? [];
   const owned = new Map(allNodes().map(({name}) => [name, /** @type {Vm[]} */ ([])]));
-  for (const vm of state.vms.values()) owned.get(vm.owner_node)?.push(vm);
+  for (const vm of state.vms.values()) owned.get(vm.owner_node ?? '')?.push(vm);
   const common = [state.trouble, state.problemsVersion, isLarge(), ...Object.values(state.cluster), ...isLarge() ? [] : state.migrations.values()];
   /** @param {import('./state.js').ClusterNode} node */
   const sketchOf = (node) => {

@@ -2,25 +2,33 @@
 // command for each object that it applies to.
 import {run} from './actions.js';
 import {goTo} from './connection.js';
-import {factsOf, tagOf} from './detail.js';
 import {commandButton, dialog, explain, openDialog, openForm, openLiveDialog} from './dialog.js';
 import {button, h, small} from './dom.js';
+import {factsOf, tagOf} from './facts.js';
 import {openFaultPicker} from './faults.js';
 import {exactTerm} from './filter.js';
 import {bytesText} from './lanes.js';
 import {faultFields} from './migration_faults.js';
 import {healthOf, problemListOf} from './problems.js';
 import {nodeNames, seatOf, state} from './state.js';
-import {TABLES, columnsOf, objectOfProperties, openTable} from './tables.js';
+import {TABLES, columnsOf, openTable, tabs} from './tabs.js';
 import {counted, numberText} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Row} Row
+ * @typedef {import('./state.js').ClusterNode} ClusterNode
+ * @typedef {import('./state.js').Group} Group
+ * @typedef {import('./state.js').Vm} Vm
+ * @typedef {import('./state.js').Volume} Volume
+ * @typedef {Vm | Group} Role
+ */
+/**
+ * @template Target
  * @typedef {object} Action
  * @property {string} label
- * @property {(row: Row) => unknown} [when] selects the objects that the action applies to
- * @property {(row: Row) => string[]} [words] the command for one object
- * @property {(rows: Row[], title: string) => unknown} [open] asks for the rest of the command instead
+ * @property {(row: Target) => unknown} [when] selects the objects that the action applies to
+ * @property {(row: Target) => string[]} [words] the command for one object
+ * @property {(rows: Target[], title: string) => unknown} [open] asks for the rest of the command instead
  * @property {boolean} [hasTask] With several objects, the commands do not wait for their tasks.
  * @property {boolean} [breaks] It needs fault injection to be enabled.
  */
@@ -40,40 +48,41 @@ export function openNewVm() {
   ], (values) => [['vm', 'create', values.name, ...optionsIn(values), '--start', '--no-wait']]);
 }
 
-/** @param {Row} property */
+/** @param {import('./model').Property} property */
 export function editProperty({name, value, access, no_meaning, minimum, maximum, default: usual}) {
   if (access === 'read-only' || !state.cluster.stage.may_ask) return;
-  const object = objectOfProperties(), range = typeof value === 'number' ? `${minimum} to ${maximum}` : 'text';
+  const {object} = tabs, range = typeof value === 'number' ? `${minimum} to ${maximum}` : 'text';
   openForm(`${name} of ${object}`, 'Set',
       () => [{name: 'value', label: 'Value', value: String(value), help: `Accepts ${range}; the default is “${usual}”. ${no_meaning ?? ''}`}],
       (values) => [['property', 'set', object, name, values.value]]);
 }
 
-/** @param {Row} role a VM or a group */
+/** @param {Role} role */
 const vmStateOf = ({name}) => state.vms.get(name)?.state.name ?? '';
-/** @param {Row} role */
+/** @param {Role} role */
 const isRunning = (role) => vmStateOf(role) === 'Running';
-/** @param {Row} role */
+/** @param {Role} role */
 const isMigrating = ({name}) => state.vms.get(name)?.job_id;
-/** @param {string} status */
-const migrationIs = (status) => (/** @type {Row} */ {name}) => state.vms.get(name)?.migration_status === status;
+/** @param {Vm['migration_status']} status */
+const migrationIs = (status) => (/** @type {Role} */ {name}) => state.vms.get(name)?.migration_status === status;
 
-/** @param {Row} vm @param {string} to */
+/** @param {Vm} vm @param {string} to */
 export const move = (vm, to) => run(...isRunning(vm) ? ['migrate'] : ['group', 'move'], vm.name, '--to', to, '--no-wait');
 
-/** @param {string[]} verb @param {import('./dialog.js').Field[]} fields @returns {Action['open']} */
+/** @param {string[]} verb @param {import('./dialog.js').Field[]} fields @returns {Action<Role | Volume>['open']} */
 const moveForm = (verb, ...fields) => (rows, title) => {
   const targets = nodeNames().filter((name) => rows.some(({owner_node}) => owner_node !== name));
   openForm(title, title.split(' ')[0], () => [{name: '--to', label: 'To', choices: ['', ...targets], help: 'Leave it empty to let the cluster choose.'}, ...fields],
       (values) => rows.filter(({owner_node}) => owner_node !== values['--to']).map(({name}) => [...verb, name, ...optionsIn(values), '--no-wait']));
 };
 
-/** @param {string} label @param {string} verb @param {Action['when']} [when] @returns {Action} */
+/** @template {{name: string}} Target
+ * @param {string} label @param {string} verb @param {(row: Target) => unknown} [when] @returns {Action<Target>} */
 const task = (label, verb, when) => ({label, when, hasTask: true, words: ({name}) => [...verb.split(' '), name]});
-/** @param {string[]} states */
-const vmIs = (...states) => (/** @type {Row} */ role) => states.includes(vmStateOf(role));
+/** @param {ReturnType<typeof vmStateOf>[]} states */
+const vmIs = (...states) => (/** @type {Role} */ role) => states.includes(vmStateOf(role));
 
-/** @type {Action[]} */
+/** @type {Action<Role>[]} */
 const VM_ACTIONS = [
   {label: 'Migrate…', when: (role) => isRunning(role) && !isMigrating(role), open: moveForm(['migrate'],
       {name: '--bandwidth', label: 'Bandwidth', help: 'Optional. A low value such as 32MiB/s gives you time to watch.'},
@@ -90,7 +99,8 @@ const VM_ACTIONS = [
   {label: 'Delete…', when: vmIs('TurnedOff'), open: (rows, title) => openForm(title, 'Delete', () => [], () => rows.map(({name}) => ['vm', 'delete', name]))},
 ];
 
-/** @type {Record<string, Action[]>} */
+/** @type {{vm: Action<Vm>[], group: Action<Group>[], node: Action<ClusterNode>[], volume: Action<Volume>[],
+ *   resource: Action<import('./model').Resource>[], [type: string]: Action<any>[]}} */
 const ACTIONS = {
   vm: VM_ACTIONS,
   group: [...VM_ACTIONS, task('Bring online', 'group online', (group) => group.state.name !== 'Online'),
@@ -111,7 +121,7 @@ const ACTIONS = {
   resource: [task('Bring online', 'resource online'), task('Take offline', 'resource offline')],
 };
 
-/** @param {string} type @param {Action} action @param {Row[]} selected */
+/** @param {string} type @param {Action<Row>} action @param {Row[]} selected */
 function buttonOf(type, {label, when = () => true, words = () => [], open, hasTask, breaks}, selected) {
   const rows = selected.filter(when), verb = label.replace('…', '');
   if (rows.length === 0 || !state.cluster.stage[breaks ? 'may_break' : 'may_ask']) return null;
@@ -130,7 +140,10 @@ function buttonOf(type, {label, when = () => true, words = () => [], open, hasTa
  * @param {string} type @param {Row} object */
 function linksOf(type, object) {
   const {name} = object, {stage, quorum} = state.cluster, isRole = type === 'vm' || type === 'group';
-  if (type === 'property') return [object.access !== 'read-only' && stage.may_ask && button('Change…', () => editProperty(object))];
+  if (type === 'property') {
+    const property = /** @type {import('./model').Property} */ (object);
+    return [property.access !== 'read-only' && stage.may_ask && button('Change…', () => editProperty(property))];
+  }
   const visit = async () => {
     if (!await goTo(name, `This is now the dashboard of ${name}.`)) throw new Error(`${name} does not answer.`);
   };
@@ -151,10 +164,11 @@ export const actionsOf = (type, rows) => [
 ];
 
 /** Opens the dialog of a VM or a node on the map.
- * @param {'vm' | 'node'} type @param {string} name @param {(object: Row) => string} remarkOn */
-function openObject(type, name, remarkOn) {
+ * @template {Vm | ClusterNode} Target
+ * @param {'vm' | 'node'} type @param {string} name @param {() => Target | undefined} find @param {(object: Target) => string} remarkOn */
+function openObject(type, name, find, remarkOn) {
   openLiveDialog(name, () => {
-    const object = (type === 'vm' ? state.vms : state.nodes).get(name);
+    const object = find();
     if (!object) return [small(`${name} no longer exists.`)];
     return [row(tagOf(healthOf(type, object)), small(remarkOn(object)), button('All details', () => openTable(type, {select: name}), {class: 'plain link'})),
       problemListOf(type, name),
@@ -162,11 +176,12 @@ function openObject(type, name, remarkOn) {
   });
 }
 
-/** @param {Row} vm */
-export const openVm = ({name}) => openObject('vm', name, (vm) => `The guest writes ${bytesText(vm.dirty_bytes_per_second)}/s to its memory.`);
+/** @param {Vm} vm */
+export const openVm = ({name}) => openObject('vm', name, () => state.vms.get(name),
+    (vm) => `The guest writes ${bytesText(vm.dirty_bytes_per_second)}/s to its memory.`);
 
-/** @param {Row} node */
-export const openNode = ({name}) => openObject('node', name, () => {
+/** @param {ClusterNode} node */
+export const openNode = ({name}) => openObject('node', name, () => state.nodes.get(name), () => {
   const vms = [...state.vms.values()].filter(({owner_node}) => owner_node === name).length;
   return `It owns ${counted(vms, 'VM')}${state.cluster.leader === name ? ', is the leader' : ''} and has ${seatOf(name)?.votes ? 'a' : 'no'} vote.`;
 });

@@ -9,6 +9,8 @@ import {byName, fewNames} from './wording.js';
 /**
  * @typedef {import('./state.js').Row} Row
  * @typedef {import('./state.js').Problem} Problem
+ * @typedef {import('./model').Node | import('./model').Vm | import('./model').Group | import('./model').Resource |
+ *   import('./model').Volume | import('./model').Network} Stateful
  * @typedef {'bad' | 'unknown' | 'warn' | 'idle' | 'good'} Look
  * @typedef {{look: Look, text: string, label?: string}} Health The label is that of the object's worst problem.
  * @typedef {{summary: string, problems: Problem[]}} Reason
@@ -21,6 +23,7 @@ export const LOOKS = ['bad', 'unknown', 'warn', 'idle', 'good'];
 export const MARKS = {bad: '▲', unknown: '?', warn: '◆', idle: '■', good: '●'};
 /** @type {Record<Problem['severity'], Look>} */
 export const LOOK_OF_SEVERITY = {critical: 'bad', warning: 'warn', info: 'idle'};
+/** @type {Stateful['state']['name'][]} */
 const SERVING_STATES = ['Up', 'Online', 'Active', 'Running'];
 
 /** @param {Health} health */
@@ -54,10 +57,18 @@ export const problemsOf = (type, name) => currentIndex().byObject.get(`${type}/$
 
 /** @param {string} type the name of a class, or "event" @param {Row} row @returns {Health} */
 export function healthOf(type, row) {
-  if (type === 'event') return {look: row.level.value < 3 ? 'bad' : row.level.value < 4 ? 'warn' : 'idle', text: row.level.name};
-  if (!row.state) return {look: row.error ? 'bad' : 'idle', text: ''};
+  if (type === 'event') {
+    const {level} = /** @type {import('./model').Event} */ (row);
+    return {look: level.value < 3 ? 'bad' : level.value < 4 ? 'warn' : 'idle', text: level.name};
+  }
+  if (row.state) return healthByState(type, /** @type {Stateful} */ (row));
+  return {look: /** @type {import('./model').Task} */ (row).error ? 'bad' : 'idle', text: ''};
+}
+
+/** @param {string} type @param {Stateful} row @returns {Health} */
+function healthByState(type, row) {
   const {name} = row.state, vm = type === 'vm' || type === 'group' ? state.vms.get(row.name) : undefined;
-  const problems = type === 'resource' && row.type === 'Virtual Machine' ? problemsOf('vm', row.group) : problemsOf(type, row.name), [worst] = problems;
+  const problems = type === 'resource' && 'group' in row && row.type === 'Virtual Machine' ? problemsOf('vm', row.group) : problemsOf(type, row.name), [worst] = problems;
   const stopped = vm?.state.name !== 'Running' && vm?.state.name;
   const remarks = [...new Set(worst ? problems.map(({label}) => label) : [stopped || vm?.job_id && 'migrating'])]
       .filter((remark) => remark && remark.toLowerCase() !== name.toLowerCase());
@@ -67,7 +78,7 @@ export function healthOf(type, row) {
   const text = remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name;
   if (worst) return {look: LOOK_OF_SEVERITY[worst.severity], text, label: worst.label};
   if (stopped || !SERVING_STATES.includes(name)) return {look: 'idle', text};
-  const [ofOwner] = problemsOf('node', row.owner_node);
+  const [ofOwner] = 'owner_node' in row && row.owner_node ? problemsOf('node', row.owner_node) : [];
   return ofOwner?.reason === 'node-unreachable' ? {look: 'unknown', text: `Unknown (was ${name})`} : {look: 'good', text};
 }
 

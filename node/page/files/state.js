@@ -1,34 +1,21 @@
 // The dashboard's state: the cluster as received from the stream (docs/reference/http.md), and the current messages.
 
 /**
- * @typedef {Record<string, any>} Row An object of the model (docs/reference/objects.md).
- * @typedef {{value: number, name: string}} Named
- * @typedef {{name: string, id: number, state: Named, status_information: Named, address: string, incarnation: number,
- *   site: string, memory_bytes: number, memory_in_use_bytes: number,
- *   drain: ?{vms: number, moving: string[], queued: string[], summary: string, failure: ?string}}} ClusterNode
- * @typedef {{severity: 'critical' | 'warning' | 'info', group: ?string} &
- *   Record<'object' | 'kind' | 'name' | 'reason' | 'label' | 'summary' | 'cause' | 'next', string>} Problem
- * @typedef {{name: string, votes: number, is_present: boolean}} Seat
- * @typedef {{name: string, state: Named, owner_node: string, memory_bytes: number, dirty_bytes_per_second: number,
- *   job_id: ?number, migration_state: Named, migration_status: ?string, is_clustered: boolean}} Vm
- * @typedef {{number: number, bytes_sent: number, bytes_dirty: number}} Round
- * @typedef {{vm: string, from: string, to: string, migration_state: Named, result: ?Named, is_complete: boolean,
- *   status: string, is_downtime_estimate: boolean, is_vm_down: boolean,
- *   not_converging: string, rounds_record: Round[], error: ?{message: string}} & Record<'job_id' | 'rounds' |
- *   'migration_progress' | 'bytes_sent' | 'bytes_remaining' | 'dirty_bytes_per_second' | 'sent_bytes_per_second' |
- *   'expected_total_ms' | 'expected_downtime_ms' | 'total_ms' | 'downtime_ms', number>} Migration
- * @typedef {{id: number, order: string, hit?: string, remaining_ms?: number}} Fault
- * @typedef {{number: number, time: string, atMs: number, node: ?string, kind: string, object: string, level: Named,
- *   message: string, [field: string]: any}} ClusterEvent
+ * @typedef {Record<string, any>} Row An object of any class, for code that takes its field names from classes.js.
+ * @typedef {Omit<import('./model').Node, 'vms'>} ClusterNode
+ * @typedef {Omit<import('./model').Volume, 'vms' | 'nodes' | 'used_bytes'>} Volume
+ * @typedef {import('./model').Group} Group
+ * @typedef {import('./model').Migration} Migration
+ * @typedef {import('./model').Problem & {severity: 'critical' | 'warning' | 'info'}} Problem
+ * @typedef {import('./model').Vm} Vm
+ * @typedef {Pick<import('./model').Fault, 'id' | 'order'> & {hit?: string, remaining_ms?: number}} Fault
+ * @typedef {import('./model').Event & {atMs: number, [fieldOfItsKind: string]: any}} ClusterEvent
  * @typedef {{name: string, leader?: ?string, faults?: ?Fault[], site_latency_ms: number,
- *   problem_summary: {reason: string, summary: string}[],
- *   networks: {name: string, interfaces: {node: string, state: Named}[]}[],
- *   quorum: {quorum: boolean, seen_by: string, votes: number, votes_present: number, votes_needed: number,
- *     may_fail: number, is_forced: boolean, is_prevented: boolean, lacks: ?object, nodes: Seat[], witness: ?Seat},
+ *   problem_summary: Pick<Problem, 'reason' | 'summary'>[], networks: import('./model').Network[], quorum: import('./model').Quorum,
  *   stage: {world: 'processes' | 'virtual' | 'recording', may_ask: boolean, may_break: boolean, note: string,
  *     speed_percent?: number, at_ms?: number, length_ms?: number}}} Cluster
  * @typedef {{type: string, time: string, pending: number, cluster?: Cluster, nodes?: Record<string, ?ClusterNode>,
- *   groups?: Record<string, ?Row>, volumes?: Record<string, ?Row>, problems?: Record<string, ?Problem>,
+ *   groups?: Record<string, ?Group>, volumes?: Record<string, ?Volume>, problems?: Record<string, ?Problem>,
  *   vms?: Record<string, ?Vm>, migrations?: Record<string, ?Migration>, events?: ClusterEvent[]}} Message
  */
 
@@ -40,8 +27,8 @@ export const state = {
   cluster: /** @type {Cluster} */ ({}),
   nodes: /** @type {Map<string, ClusterNode>} */ (new Map()),
   vms: /** @type {Map<string, Vm>} */ (new Map()),
-  groups: /** @type {Map<string, Row>} */ (new Map()),
-  volumes: /** @type {Map<string, Row>} */ (new Map()),
+  groups: /** @type {Map<string, Group>} */ (new Map()),
+  volumes: /** @type {Map<string, Volume>} */ (new Map()),
   migrations: /** @type {Map<string, Migration>} */ (new Map()),
   problems: /** @type {Map<string, Problem>} */ (new Map()),
   problemsVersion: 0,  // It grows whenever the problems change.
@@ -118,7 +105,7 @@ export function siteNames() {
   return names.length > 1 ? names : [];
 }
 
-let seats = {of: {}, byName: /** @type {Map<string, Seat>} */ (new Map())};
+let seats = {of: {}, byName: /** @type {Map<string, import('./model').Vote>} */ (new Map())};
 /** @param {string} name */
 export function seatOf(name) {
   const {nodes} = state.cluster.quorum;

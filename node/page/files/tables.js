@@ -1,4 +1,4 @@
-// The tabs with the tables: which objects and columns each shows, and where its rows come from.
+// Shows the table of the chosen tab: gets its rows, filters them, and handles its controls.
 import {commandText} from './actions.js';
 import {classOf, labelOf} from './classes.js';
 import {showDetail} from './detail.js';
@@ -11,47 +11,20 @@ import {editProperty} from './menus.js';
 import {isProblem} from './problems.js';
 import {newQuery} from './query.js';
 import {isLarge, nodeNames, state, streamedRows, tell} from './state.js';
+import {TABLES, columnsOf, onOpenTable, tabs} from './tabs.js';
 import {counted, numberText} from './wording.js';
 
 /** @typedef {import('./state.js').Row} Row */
 
-/** By the name of a class. A table begins with the columns that the class declares, and those in `more`.
- * @type {Record<string, {title: string, noun: string, more?: string[]}>} */
-export const TABLES = {
-  group: {title: 'Roles', noun: 'role', more: ['group_type']},
-  vm: {title: 'VMs', noun: 'VM', more: ['volume']},
-  node: {title: 'Nodes', noun: 'node', more: ['status_information', 'memory_in_use_bytes', 'memory_bytes']},
-  volume: {title: 'Volumes', noun: 'volume', more: ['capacity_bytes']},
-  network: {title: 'Networks', noun: 'network'},
-  resource: {title: 'Resources', noun: 'resource', more: ['type']},
-  task: {title: 'Tasks', noun: 'task', more: ['error']},
-  event: {title: 'Events', noun: 'event'},
-  property: {title: 'Properties', noun: 'value'},
-};
-
-let chosen = '', object = 'cluster';
+let chosen = '';
 /** @type {Listing | undefined} */
 let listing;
 /** @type {import('./listing.js').Entry[]} */
 let passing = [];
 let note = '';
-/** The columns that the user has chosen.
- * @type {Record<string, string[]>} */
-const ownColumns = {};
 const query = newQuery(showTables);
 
 const shownType = () => chosen || (isLarge() ? 'group' : 'event');
-/** Returns the object whose stored properties the tab "Properties" shows. */
-export const objectOfProperties = () => object;
-
-/** Returns nothing until the model is loaded. Lists come last, because they are wide.
- * @param {string} type */
-export function columnsOf(type) {
-  const declared = classOf(type);
-  if (!declared) return [];
-  const names = ownColumns[type] ?? [...new Set([...declared.columns, ...TABLES[type].more ?? []])];
-  return names.flatMap((name) => declared.properties.filter((one) => one.name === name)).sort((one, other) => +!!one.is_list - +!!other.is_list);
-}
 
 /** Takes rows from the stream, which also works without quorum, and asks only for the columns that the stream lacks.
  * @param {Listing} listing @returns {{rows?: Row[], error?: string}} */
@@ -60,7 +33,7 @@ function rowsOf({type, columns}) {
   const names = columns.map(({name}) => name), rows = streamedRows(type);
   const missing = names.filter((name) => !rows || name === 'guest' || (rows.length > 0 && !(name in rows[0])));
   if (missing.length === 0) return {rows};
-  const {value, error} = query(type === 'property' ? 'properties?object=' + encodeURIComponent(object)
+  const {value, error} = query(type === 'property' ? 'properties?object=' + encodeURIComponent(tabs.object)
                                                    : `objects/${type}?select=${[...new Set([names[0], ...missing])]}`);
   if (!rows) return {rows: value, error};
   const rest = new Map(value?.map((/** @type {Row} */ row) => [row.name, row]));
@@ -91,7 +64,7 @@ function showRows(isNewFilter = false) {
   selected.forEach(({key}) => selection.add(key));
   if (isNewFilter) byId('list').scrollTop = 0;
   showGrid({label: title, listing, entries: passing, onChange: showRows,
-            onOpen: ({row}) => type === 'property' ? editProperty(row) : byId('detail').focus()});
+            onOpen: ({row}) => type === 'property' ? editProperty(/** @type {import('./model').Property} */ (row)) : byId('detail').focus()});
   show(byId('count'), passing.length < entries.length && `${numberText(passing.length)} of `, counted(entries.length, noun),
       selected.length > 0 && `, ${numberText(selected.length)} selected`);
   show(byId('list-note'), note || entries.length > 0 && passing.length === 0 && 'No row matches the filter.');
@@ -104,19 +77,16 @@ function choose(type, filter = '') {
   listing = undefined;
   inputById('filter').value = filter;
   inputById('problems').checked = false;
-  tell({command: commandText(type === 'event' ? ['events'] : [type, 'list', ...type === 'property' ? [object] : []]), outcome: '', hasFailed: false});
+  tell({command: commandText(type === 'event' ? ['events'] : [type, 'list', ...type === 'property' ? [tabs.object] : []]), outcome: '', hasFailed: false});
   showTables();
 }
 
-/** Opens a table from elsewhere on the page.
- * @param {string} type @param {{filter?: string, select?: string, of?: string}} what */
-export function openTable(type, {filter, select, of = object}) {
+onOpenTable((type, {filter, select}) => {
   dialog.close();
-  object = of;
   choose(type, filter);
   pick(passing.findIndex(({key}) => key === select), 'only');
   byId('list').focus();
-}
+});
 
 /** In a large cluster, the properties of a VM are opened from its detail pane. */
 function showObjects() {
@@ -124,8 +94,8 @@ function showObjects() {
   select.hidden = shownType() !== 'property';
   if (select.hidden) return;
   const vms = isLarge() ? [] : [...state.vms.keys()].flatMap((name) => ['vm/' + name, 'group/' + name]);
-  show(select, ...options([...new Set(['cluster', ...nodeNames().map((name) => 'node/' + name), ...vms, object])]));
-  if (select.value !== object) select.value = object;
+  show(select, ...options([...new Set(['cluster', ...nodeNames().map((name) => 'node/' + name), ...vms, tabs.object])]));
+  if (select.value !== tabs.object) select.value = tabs.object;
 }
 
 byId('columns').onclick = () => {
@@ -133,7 +103,7 @@ byId('columns').onclick = () => {
   /** @param {string} name */
   const toggle = (name) => {
     if (!names.delete(name)) names.add(name);
-    ownColumns[type] = [...names];
+    tabs.columns[type] = [...names];
     showTables();
   };
   openDialog(`Columns of ${TABLES[type].title}`, ...classOf(type)?.properties.map(({name, help}) => h('label', {class: 'choice'},
@@ -143,6 +113,6 @@ byId('columns').onclick = () => {
 addEventListener('classes', () => state.cluster.stage && showTables());
 byId('filter').oninput = byId('problems').onchange = () => showRows(true);
 byId('object').onchange = () => {
-  object = inputById('object').value;
+  tabs.object = inputById('object').value;
   choose('property');
 };

@@ -37,7 +37,7 @@ function nodesShown(vms) {
   if (!isLarge()) return nodes;
   const wanted = [...nodes.filter(({name}) => typed && name.toLowerCase().includes(typed)),
     ...nodes.filter((node) => healthOf('node', node).look === 'bad'), state.nodes.get(state.cluster.leader ?? ''),
-    ...vms.map(({owner_node}) => state.nodes.get(owner_node)), ...nodes];
+    ...vms.map(({owner_node}) => state.nodes.get(owner_node ?? '')), ...nodes];
   const chosen = [...new Set(wanted)].filter(Boolean).slice(0, NODE_LANES_MOST);
   return nodes.filter((node) => chosen.includes(node));
 }

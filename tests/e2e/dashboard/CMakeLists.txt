@@ -13,3 +13,9 @@ foreach(head ${heads})
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> dashboard_test.js ${name})
   set_tests_properties(${test} PROPERTIES LABELS e2e COST 200 SKIP_RETURN_CODE 77)
 endforeach()
+
+add_test(NAME Dashboard.Source
+  COMMAND bash -c [[source ../../skips/needs.sh && needs node && node source_test.js "$0"]]
+    ${PROJECT_BINARY_DIR}/installed/openapi.json
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(Dashboard.Source PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
