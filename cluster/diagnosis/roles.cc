@@ -180,7 +180,7 @@ void Examination::check_guest(const pb::Vm& vm) {
 
   const NodeView* view = observed_.view;
   if (view == nullptr || !view->is_current || !owner_lives(state_, vm)) return;
-  const auto* report = view->has_asked_all_owners ? report_on(vm) : nullptr;
+  const auto* report = report_on(vm);
   if (report == nullptr) {
     if (view->has_asked_all_owners || unreachable_.contains(vm.owner()))
       add(ReasonId::kVmNotResponding, vm, "Its node " + owner + " does not answer.");

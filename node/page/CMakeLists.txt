@@ -1,8 +1,8 @@
 # The dashboard. The files of the page are compiled in, as a unit of their own.
 set(files
-  index.html page.css icon.svg actions.js bar.js classes.js connection.js detail.js dialog.js drains.js faults.js
-  filter.js grid.js history.js incidents.js links.js listing.js main.js map.js menus.js migration_faults.js
-  migrations.js news.js problems.js query.js state.js tables.js timeline.js)
+  index.html page.css icon.svg actions.js bar.js classes.js connection.js detail.js dialog.js drains.js facts.js
+  faults.js filter.js footer.js grid.js history.js incidents.js links.js listing.js main.js map.js menus.js
+  migration_faults.js migrations.js news.js problems.js query.js state.js tables.js tabs.js timeline.js)
 list(TRANSFORM files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/files/)
 list(APPEND files ${FAILSIM_ACCOUNT_FILES} ${PROJECT_SOURCE_DIR}/tools/check/report/page/lanes.js)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/files.cc)
@@ -18,6 +18,7 @@ add_library(dashboard STATIC
   control_routes.cc
   dashboard.cc
   feed.cc
+  guest_survey.cc
   own_faults.cc
   process_backend.cc
   stream_view.cc

@@ -41,8 +41,7 @@ void Feed::add(std::shared_ptr<Outlet> outlet, std::optional<std::uint64_t> sinc
     live_.clear();
     tell_later();
   }
-  look_at_ = {};
-  view_.expire_problems();
+  expire_view();
   readers_.push_back({std::move(outlet), since, accepts_partial});
 }
 
@@ -73,11 +72,17 @@ void Feed::tell_all() {
   if (!readers_.empty()) tell_later();
 }
 
+void Feed::expire_view() {
+  look_at_ = {};
+  view_.expire_problems();
+}
+
 void Feed::look() {
   const ClusterState& state = node_.state();
   const std::uint64_t epoch = state.cluster().recovery_epoch();
   if (std::exchange(recovery_epoch_, epoch) != epoch) close_all();
   last_event_ = last_event_of(state);
+  survey_.ask_if_due([this] { expire_view(); });
   if (Clock::now() < look_at_) return view_.follow_events(live_);
   look_at_ = Clock::now() + kLookEvery;
   node_.live_all(model::live_vms(model::LiveData::kMigratingVms, state),
@@ -96,6 +101,7 @@ void Feed::tell(Reader& reader, Round& round) {
     return;
   }
   if (!reader.has_snapshot) {
+    if (survey_.is_awaited()) return;
     if (reader.accepts_partial) {
       tell_pieces(outlet, round);
     } else {

@@ -18,7 +18,7 @@ namespace failsim::node {
 class Feed {
  public:
   Feed(NodeService& node, DashboardBackend& backend)
-      : node_(node), backend_(backend), view_(node, backend) {}
+      : node_(node), backend_(backend), survey_(node), view_(node, backend, survey_) {}
 
   // Adds a client. It receives the events after `since`, or by default those after its snapshot.
   // With `accepts_partial`, it gets a small snapshot at once, and the other rows follow as changes.
@@ -42,6 +42,7 @@ class Feed {
 
   void tell_later();
   void tell_all();
+  void expire_view();
   void look();
   void tell(Reader& reader, Round& round);
   void tell_pieces(Outlet& outlet, Round& round);
@@ -51,6 +52,7 @@ class Feed {
 
   NodeService& node_;
   DashboardBackend& backend_;
+  GuestSurvey survey_;
   StreamView view_;
   std::list<Reader> readers_;  // a timer runs while there is one
   LiveByVm live_;

@@ -117,7 +117,7 @@ void StreamView::Table::replace(const json::object& all) {
 }
 
 void StreamView::refresh(const LiveByVm& live) {
-  refresh_problems(live);
+  refresh_problems();
   refresh_cluster();
   refresh_migrations(live);
   refresh_groups();
@@ -134,10 +134,10 @@ void StreamView::follow_events(const LiveByVm& live) {
   if (first != events.end() || pending() != 0 || has_lease_changed) refresh_groups();
 }
 
-void StreamView::refresh_problems(const LiveByVm& live) {
+void StreamView::refresh_problems() {
   const auto start = std::chrono::steady_clock::now();
   if (start < diagnose_at_) return;
-  json::array problems = problems_json(node_, live);
+  json::array problems = problems_json(node_, survey_.reports());
   problem_summary_ = summary_by_reason(problems);
   json::object by_id;
   for (json::value& problem : problems) {

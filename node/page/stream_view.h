@@ -13,6 +13,7 @@
 
 #include "node/api/service.h"
 #include "node/page/backend.h"
+#include "node/page/guest_survey.h"
 
 namespace failsim::node {
 
@@ -20,7 +21,8 @@ std::uint64_t last_event_of(const ClusterState& state);
 
 class StreamView {
  public:
-  StreamView(NodeService& node, DashboardBackend& backend) : node_(node), backend_(backend) {}
+  StreamView(NodeService& node, DashboardBackend& backend, const GuestSurvey& survey)
+      : node_(node), backend_(backend), survey_(survey) {}
 
   // Updates the rows from the node. To avoid blocking the event loop, it may defer some VMs and
   // groups to the next call.
@@ -58,7 +60,7 @@ class StreamView {
     std::size_t bytes = 0;  // the size of `rows`
   };
 
-  void refresh_problems(const LiveByVm& live);
+  void refresh_problems();
   void refresh_cluster();
   void refresh_migrations(const LiveByVm& live);
   void refresh_groups();
@@ -66,6 +68,7 @@ class StreamView {
 
   NodeService& node_;
   DashboardBackend& backend_;
+  const GuestSurvey& survey_;
   std::map<std::string, Table> tables_;
   boost::json::array problem_summary_;
   std::chrono::steady_clock::time_point diagnose_at_;

@@ -97,6 +97,21 @@ TEST_F(DashboardTest, SendsTheCurrentProblemsToANewReaderAndTheirEndToAll) {
   EXPECT_TRUE(early->heard.back().at_pointer("/problems/vm-disconnected:web").is_null());
 }
 
+TEST_F(DashboardTest, ShowsAFrozenGuestUntilItsReportIsOutdated) {
+  let_web_be_migrated(0);
+  pb::Vm vm = *node_.cluster.vm("web");
+  vm.set_want(pb::GUEST_RUNNING);
+  node_.cluster.put(vm);
+  node_.live_reply.emplace().set_has_guest(true);
+  const json::value frozen = listen()->heard.at(0).at("problems");
+  EXPECT_TRUE(frozen.as_object().contains("vm-frozen:web")) << frozen;
+
+  node_.live_reply->set_executing(true);
+  vm.set_owner(2);
+  node_.cluster.put(vm);
+  EXPECT_FALSE(listen()->heard.at(0).at("problems").as_object().contains("vm-frozen:web"));
+}
+
 TEST_F(DashboardTest, ShowsItsOwnRoleAsOfflineWithoutTheRoleLease) {
   pb::Vm group;
   group.set_name("shop");

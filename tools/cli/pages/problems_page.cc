@@ -24,8 +24,8 @@ constexpr std::string_view kProblemsTail = R"(
 
 * A VM or a group that an operator has stopped is no problem. Neither is an injected fault that has had no effect yet,
   but the text of `status` counts the active faults as one.
-* `top` and the dashboard do not ask for every guest. They never show `vm-frozen`, and they show `vm-not-responding` only
-  once the node has missed its heartbeats.
+* `top` and the dashboard ask for the guests twice a second, and less often above 1,000 VMs. If a node does not answer,
+  they show `vm-not-responding` only once the node has missed its heartbeats.
 * `Get-VM` and `Msvm_ComputerSystem` report only the problems with storage, because Hyper-V knows nothing of the others.
 )";
 
