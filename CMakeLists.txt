@@ -13,17 +13,20 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/failsim)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests/scenarios ${PROJECT_BINARY_DIR}/share/failsim/scenarios SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/analysis/sweep/overrides ${PROJECT_BINARY_DIR}/share/failsim/sweep SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/python ${PROJECT_BINARY_DIR}/share/failsim/python SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/windows/install-powershell
+  ${PROJECT_BINARY_DIR}/share/failsim/install-powershell SYMBOLIC)
 
 add_subdirectory(cluster)
 add_subdirectory(storage)
 add_subdirectory(node)
 add_subdirectory(tools)
 include(cmake/install.cmake)
-# Part of somebody else's project, it brings its programs and no tests.
-if(PROJECT_IS_TOP_LEVEL AND GTest_FOUND)
+option(FAILSIM_BUILD_TESTS "Build failsim's own tests" ${PROJECT_IS_TOP_LEVEL})
+if(FAILSIM_BUILD_TESTS AND GTest_FOUND)
   enable_testing()
   add_subdirectory(tests)
-elseif(PROJECT_IS_TOP_LEVEL)
+elseif(FAILSIM_BUILD_TESTS)
   message(STATUS "No tests: GoogleTest is missing. `tools/setup tests` installs it.")
 endif()
 

@@ -50,7 +50,7 @@ class Lab:
     def __init__(self, home, *options, powershell=True, listen="0", backend=BACKEND):
         self.home = home
         self.directory = home / "cluster"
-        self.environment = dict(os.environ, HOME=str(home), XDG_STATE_HOME=str(home))
+        self.environment = dict(os.environ, HOME=str(home), XDG_STATE_HOME=str(home), XDG_DATA_HOME=str(home))
         folders = [one for one in os.environ["PATH"].split(":") if not os.path.exists(one + "/pwsh")]
         if powershell and os.environ["PWSH"]:
             folders.insert(0, os.path.dirname(os.environ["PWSH"]))

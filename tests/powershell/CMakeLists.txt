@@ -18,3 +18,8 @@ add_test(NAME PowerShell.ScriptRuns COMMAND ${script_runs} Quick)
 add_test(NAME Deep/PowerShell.ScriptRuns COMMAND ${script_runs} Deep)
 set_tests_properties(PowerShell.ScriptRuns Deep/PowerShell.ScriptRuns PROPERTIES
   LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+
+add_test(NAME PowerShell.Installation COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+  ${CMAKE_CURRENT_BINARY_DIR}/installed installation.py)
+set_tests_properties(PowerShell.Installation PROPERTIES
+  ENVIRONMENT "CMAKE=${CMAKE_COMMAND}" LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)

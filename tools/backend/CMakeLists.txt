@@ -9,16 +9,21 @@ add_library(launcher STATIC
   birth.cc
   children.cc
   computer_records.cc
+  directory_cleanup.cc
+  directory_lock.cc
   gateway.cc
   initial_state.cc
   launcher.cc
   machine_commands.cc
   readiness.cc
   readiness_watch.cc
+  script_programs.cc
   shutdown.cc
   snapshot_files.cc
   snapshot_manifest.cc
   supervisor.cc
+  tie.cc
+  watchdog.cc
   operations/aimed_fault.cc
   operations/cluster_evidence.cc
   operations/fault_injector.cc
@@ -26,6 +31,7 @@ add_library(launcher STATIC
   operations/node_commands.cc
   operations/node_stop.cc
   operations/operation_lock.cc
+  operations/recovery.cc
   operations/reset.cc
   operations/rest.cc
   operations/snapshot.cc

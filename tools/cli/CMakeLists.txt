@@ -51,6 +51,7 @@ add_library(failsim_cli STATIC
   commands/object_verbs.cc
   commands/policy_verbs.cc
   commands/power_verbs.cc
+  commands/powershell_verbs.cc
   commands/property_verbs.cc
   commands/quorum_verbs.cc
   commands/remote_verbs.cc

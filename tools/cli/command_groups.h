@@ -28,7 +28,7 @@ inline std::vector<CommandGroup> command_groups() {
       {"Maintenance and planning", {"upgrade", "backup", "restore", "export", "whatif"}},
       {"Faults and testing",
        {"run", "fault", "time", "scenario", "simulate", "explore", "matrix", "replay", "check"}},
-      {"Remote clients", {"inventory", "ssh-command", "coverage"}},
+      {"Remote clients", {"powershell", "inventory", "ssh-command", "coverage"}},
       {"Help", {"help", "version", "complete"}},
   };
 }

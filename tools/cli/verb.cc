@@ -281,6 +281,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, sweep_verbs());
     append(verbs, run_verbs());
     append(verbs, remote_verbs());
+    append(verbs, powershell_verbs());
     append(verbs, matrix_verbs());
     append(verbs, simulate_verbs());
     append(verbs, replay_verbs());

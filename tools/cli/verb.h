@@ -133,6 +133,7 @@ std::vector<Verb> log_verbs();
 std::vector<Verb> wait_verbs();
 std::vector<Verb> watch_verbs();
 std::vector<Verb> remote_verbs();
+std::vector<Verb> powershell_verbs();
 std::vector<Verb> power_verbs();
 std::vector<Verb> node_verbs();
 std::vector<Verb> vm_verbs();

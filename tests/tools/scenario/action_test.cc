@@ -1,5 +1,4 @@
 // The operator's actions are the command line's verbs, and are refused like them.
-#include "tools/cli/aliases.h"
 #include "tools/scenario/action.h"
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tools/cli/aliases.h"
 #include "tools/cli/verb.h"
 #include "tools/scenario/command_step.h"
 #include "tools/scenario/requests.h"
@@ -18,9 +18,9 @@ namespace {
 // Returns true if the command only reads the cluster, or does not use a running cluster at all.
 bool leaves_cluster_alone(const std::string& path) {
   static const std::set<std::string> kFirstWords = {
-      "check",    "complete",    "coverage", "demo",   "events", "explain", "explore",
-      "export",   "inventory",   "logs",     "matrix", "ps",     "replay", "run", "scenario",
-      "simulate", "ssh-command", "status",   "top",    "ui",     "version", "whatif"};
+      "check",       "complete",   "coverage", "demo", "events", "explain", "explore",  "export",
+      "inventory",   "logs",       "matrix",   "ps",   "replay", "run",     "scenario", "simulate",
+      "ssh-command", "powershell", "status",   "top",  "ui",     "version", "whatif"};
   static const std::set<std::string> kLastWords = {"classes", "get",    "get-error", "kinds",
                                                    "list",    "points", "query",     "show",
                                                    "sweep",   "table",  "watch"};

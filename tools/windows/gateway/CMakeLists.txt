@@ -54,4 +54,13 @@ target_link_libraries(failsim-paths PRIVATE project_options)
 target_compile_options(failsim-paths PRIVATE -fno-sanitize=all)
 target_link_options(failsim-paths PRIVATE -fno-sanitize=all)
 set_target_properties(failsim-paths PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+# The sandbox has only the system's C++ library, which may be older than the compiler's.
+target_link_options(failsim-paths PRIVATE -static-libstdc++ LINKER:--exclude-libs,ALL)
 add_dependencies(failsim-remote failsim-paths)
+
+# The toolchain from conda-forge has a bubblewrap that is not on the user's PATH.
+set(toolchain_bwrap ${PROJECT_SOURCE_DIR}/build/toolchain/bin/bwrap)
+if(EXISTS ${toolchain_bwrap})
+  file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  file(CREATE_LINK ${toolchain_bwrap} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/failsim-bwrap SYMBOLIC)
+endif()

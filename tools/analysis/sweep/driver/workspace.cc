@@ -10,6 +10,7 @@
 #include "tools/analysis/sweep/program/host_protection.h"
 #include "tools/analysis/sweep/program/process_tree.h"
 #include "tools/analysis/sweep/program/script_program.h"
+#include "tools/backend/script_programs.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -37,13 +38,6 @@ void check_places(const Options& options) {
   }
 }
 
-void put_failsim_on_path() {
-  const char* const path = std::getenv("PATH");
-  const std::string folder = fs::read_symlink("/proc/self/exe").parent_path().string();
-  // It goes last, so that it hides none of the user's programs if it is /usr/bin.
-  ::setenv("PATH", ((path == nullptr ? "/usr/bin:/bin" : path) + (":" + folder)).c_str(), 1);
-}
-
 fs::path guarded_scratch_folder(const Options& options) {
   std::string folder = (fs::absolute(fs::temp_directory_path()) / "failsim-sweep-XXXXXX").string();
   if (::mkdtemp(folder.data()) == nullptr)
@@ -62,7 +56,7 @@ fs::path guarded_scratch_folder(const Options& options) {
 }  // namespace
 
 void check_before_start(const Options& options) {
-  put_failsim_on_path();
+  put_script_programs_on_path();
   check_places(options);
   if (options.script) return check_script(options);
   check_program(options.command.front());

@@ -33,9 +33,8 @@ void prepend_to_search_path(const char* variable, const std::string& folders) {
 
 // Returns false if the replacements are missing or cannot be put on the search paths.
 bool replace_power_commands(const fs::path& folder) {
-  const Result<fs::path> modules = powershell_modules();
   const std::optional<fs::path> overrides = shared_folder("sweep");
-  if (!modules || !overrides) return false;
+  if (!overrides) return false;
   make_directories(folder);
   const fs::path script = *overrides / "power-command";
   for (const char* name : kPowerCommands) fs::create_symlink(script, folder / name);
@@ -43,9 +42,7 @@ bool replace_power_commands(const fs::path& folder) {
     if (find_program(name)) fs::create_symlink(script, folder / name);
   }
   prepend_to_search_path("PATH", folder);
-  prepend_to_search_path(
-      "PSModulePath", overrides->string() + ":" + modules.value().string() + ":" + kSharedModules);
-  return find_program("shutdown") == folder / "shutdown";
+  return put_modules_on_path() && find_program("shutdown") == folder / "shutdown";
 }
 
 // Returns the first match of a POSIX extended regular expression.
@@ -113,12 +110,21 @@ bool hides_power_cmdlets(const fs::path& powershell) {
 
 }  // namespace
 
+bool put_modules_on_path() {
+  const Result<fs::path> modules = powershell_modules();
+  const std::optional<fs::path> overrides = shared_folder("sweep");
+  if (!modules || !overrides || overrides->string().find(':') != std::string::npos) return false;
+  prepend_to_search_path(
+      "PSModulePath", overrides->string() + ":" + modules.value().string() + ":" + kSharedModules);
+  return true;
+}
+
 std::vector<std::string> protect_host(const Options& options, const fs::path& folder) {
   const std::string risk = " The command could restart or stop this machine.";
   if (!replace_power_commands(folder)) {
     return {
         "Warning: The sweep cannot replace `shutdown` and Restart-Computer. Check that failsim is "
-        "completely installed, and that TMPDIR has no colon." +
+        "completely installed, and that its path and TMPDIR have no colon." +
         risk};
   }
   std::vector<std::string> warnings;

@@ -12,6 +12,10 @@
 
 namespace failsim::cli::sweep {
 
+// Sets PSModulePath so that PowerShell finds failsim's modules, and not its own Restart-Computer
+// and Stop-Computer. Returns false if the modules are missing, or their path has a colon.
+bool put_modules_on_path();
+
 // Changes the environment of this process, which must have no other thread yet. It creates `folder`
 // for the replaced commands. Returns a warning for each way around them that it has found.
 std::vector<std::string> protect_host(const Options& options, const fs::path& folder);

@@ -18,7 +18,9 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "node/base/system_calls.h"
 #include "storage/posix_file.h"
+#include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
 
@@ -126,7 +128,7 @@ pid_t fork_with_death_signal(int signal) {
   ::dup2(output, STDOUT_FILENO);
   ::dup2(output, STDERR_FILENO);
   ::dup2(input < 0 ? ::open("/dev/null", O_RDONLY) : input, STDIN_FILENO);
-  ::closefrom(STDERR_FILENO + 1);
+  close_descriptors_from(STDERR_FILENO + 1);
   const pid_t child = ::fork();
   if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child));
   ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
@@ -190,6 +192,8 @@ void check_program(const std::string& program) {
     fail_usage("The command " + name + " is not executable.",
                "Name its interpreter first, such as pwsh or python3.");
   }
+  if (program == "pwsh")
+    fail_usage("The command " + name + " is not on the PATH.", kInstallPowerShell);
   fail_usage("The command " + name + " is not on the PATH.",
              fs::exists(program, absent)
                  ? "For the file in this directory, write " + shell_word("./" + program) + "."
@@ -265,6 +269,7 @@ void continue_under_guard(const std::function<void()>& clean_up) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   const pid_t child = fork_with_death_signal(SIGKILL);
   if (child == 0) return set_signal_mask(before);
+  ::setsid();  // The guard has to survive a SIGKILL of the process group.
   const int status = guard(child, true);
   clean_up();
   ::_exit(status);

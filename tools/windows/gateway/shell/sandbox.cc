@@ -17,7 +17,9 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "node/base/system_calls.h"
 #include "tools/backend/birth.h"
+#include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/text.h"
@@ -35,49 +37,30 @@ constexpr std::uint64_t kSmallestHeapBytes = 512 * kMebibyte;
 constexpr rlim_t kUnusedDataBytes = 2 * kGibibyte;
 constexpr std::chrono::milliseconds kLongestTrial = std::chrono::seconds(40);
 constexpr int kInformationDescriptor = 4;
+constexpr const char* kCondaLibraries = "/usr/local/lib";
 constexpr const char* kPreloaded = "/windows-paths.so";  // see windows_paths.cc
 
 void append(Words& words, const Words& more) {
   words.insert(words.end(), more.begin(), more.end());
 }
 
-// On the PATH or in one of these folders, with its links followed.
-std::optional<fs::path> find_program(const std::string& name, Words folders = {}) {
-  const char* const path = std::getenv("PATH");
-  const Words first = list_in(path == nullptr ? "" : path, ':');
-  folders.insert(folders.begin(), first.begin(), first.end());
-  for (const std::string& folder : folders) {
-    const fs::path file = fs::path(folder) / name;
-    if (file.is_absolute() && ::access(file.c_str(), X_OK) == 0) return fs::canonical(file);
+// Every kind of installation appears as /powershell/pwsh.
+Words powershell_mounts(const cli::PowerShell& powershell) {
+  Words words;
+  if (powershell.dotnet_root) {
+    // The folder also contains the user's other .NET tools.
+    for (const char* part : {"pwsh", ".store/powershell"})
+      append(words, {"--ro-bind", powershell.folder / part, fs::path("/powershell") / part});
+    append(words, {"--ro-bind", *powershell.dotnet_root, "/dotnet"});
+  } else {
+    append(words, {"--ro-bind", powershell.folder, "/powershell"});
   }
-  return std::nullopt;
-}
-
-// As /powershell/pwsh, whether it is a package of its own or a tool of .NET.
-Result<Words> powershell_mounts() {
-  const char* const home = std::getenv("HOME");
-  const std::string tools = std::string(home == nullptr ? "" : home) + "/.dotnet/tools";
-  const auto pwsh = find_program("pwsh", {tools});
-  // In an environment of conda, the program is a script that starts the one in ../powershell.
-  for (const char* relative : {".", "../powershell"}) {
-    const fs::path folder = pwsh.value_or("").parent_path() / relative;
-    if (pwsh && fs::exists(folder / "pwsh.dll")) return Words{"--ro-bind", folder, "/powershell"};
+  if (powershell.conda_prefix) {
+    // .NET needs ICU and OpenSSL, which the system may lack.
+    append(words, {"--ro-bind", *powershell.conda_prefix / "lib", kCondaLibraries});
+    append(words, {"--setenv", "LD_LIBRARY_PATH", kCondaLibraries});
   }
-  const auto dotnet = find_program("dotnet");
-  if (pwsh && dotnet && fs::exists(pwsh->parent_path() / ".store/powershell")) {
-    return Words{"--ro-bind",
-                 *pwsh,
-                 "/powershell/pwsh",
-                 "--ro-bind",
-                 pwsh->parent_path() / ".store/powershell",
-                 "/powershell/.store/powershell",
-                 "--ro-bind",
-                 dotnet->parent_path(),
-                 "/dotnet"};
-  }
-  return Error{Code::kNotFound, "Scripts need PowerShell 7, and it is not installed.",
-               "With the .NET 10 SDK, install it by 'dotnet tool install --global PowerShell "
-               "--version 7.6.10', and start failsim again."};
+  return words;
 }
 
 Words system_mounts() {
@@ -161,7 +144,7 @@ bool mount_disk(const fs::path& folder, const Account& account) {
   for (std::size_t i = 0; i < descriptors.size(); ++i) {
     if (::dup2(descriptors[i], static_cast<int>(i)) < 0) ::_exit(126);
   }
-  ::closefrom(static_cast<int>(descriptors.size()));
+  close_descriptors_from(static_cast<int>(descriptors.size()));
   const rlimit data{data_bytes, data_bytes};
   const rlimit none{0, 0};
   ::setrlimit(RLIMIT_DATA, &data);  // fails where it is lower already
@@ -225,7 +208,7 @@ int SandboxProcess::exit_status(std::chrono::milliseconds limit) {
 
 Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
                                  const std::vector<Account>& accounts, std::uint64_t memory_limit) {
-  const Result<Words> powershell = powershell_mounts();
+  const Result<cli::PowerShell> powershell = cli::find_powershell();
   if (!powershell) return powershell.error();
   const Result<fs::path> modules = cli::powershell_modules();
   if (!modules) return modules.error();
@@ -234,11 +217,8 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
     return Error{Code::kNotFound, "Scripts need " + library.string() + ", and it is missing.",
                  "Build or install all of failsim."};
   }
-  const auto bubblewrap = find_program("bwrap", {"/usr/bin"});
-  if (!bubblewrap) {
-    return Error{Code::kNotFound, "Scripts need bubblewrap, and it is not installed.",
-                 "Install it by 'sudo apt install bubblewrap', and start failsim again."};
-  }
+  const Result<fs::path> bubblewrap = cli::find_bubblewrap(powershell.value());
+  if (!bubblewrap) return bubblewrap.error();
   Sandbox sandbox;
   sandbox.folder_ = remote_folder(directory);
   sandbox.memory_limit_ = memory_limit;
@@ -250,12 +230,13 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
         "Run the cluster where its user may create namespaces; most containers forbid it."};
   }
   Words& words = sandbox.command_;
-  words = {*bubblewrap,        "--unshare-all", "--unshare-user",
+  words = {bubblewrap.value(), "--unshare-all", "--unshare-user",
            "--disable-userns", "--new-session", "--die-with-parent"};
   append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
   append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
   append(words, {"--ro-bind", modules.value(), "/failsim", "--ro-bind", library, kPreloaded});
-  for (const Words& more : {system_mounts(), powershell.value(), environment_words(memory_limit)}) {
+  for (const Words& more :
+       {system_mounts(), powershell_mounts(powershell.value()), environment_words(memory_limit)}) {
     append(words, more);
   }
   return sandbox;
