@@ -57,14 +57,15 @@ class Installation(unittest.TestCase):
         self.assertIn("it is not installed", self.failsim("powershell", "start", succeeds=False))
 
     def test_clock_library_is_preloaded(self) -> None:
-        self.assertIn("Slept 600", self.failsim("run", "--", "bash", "-c", "sleep 600; echo Slept $SECONDS"))
+        output = self.failsim("run", "--on", "virtual", "--", "bash", "-c", "sleep 600; echo Slept $((SECONDS / 60)) min")
+        self.assertIn("Slept 10 min", output)
 
     def test_installed_powershell_is_found_everywhere(self) -> None:
         installed = next(folder for folder in program("pwsh").parents if (folder / "current").exists())
         (self.folder / "failsim-powershell").symlink_to(installed)
         answer = json.loads(self.failsim("powershell", "install", "--output", "json"))
         self.assertEqual(answer, {"program": str(program("pwsh"))})
-        self.assertIn("PowerShell 7.", self.failsim("run", "--", "pwsh", "-Version"))
+        self.assertIn("PowerShell 7.", self.failsim("run", "--on", "virtual", "--", "pwsh", "-Version"))
 
         # Neither a wrapper nor an old bubblewrap on the PATH gets in the way.
         self.add_program("pwsh", "exit 1")

@@ -121,7 +121,10 @@ void put_script_programs_on_path() {
   if (!found) return;
   const PowerShell& powershell = found.value();
   append_to_path(powershell.folder);
-  if (powershell.dotnet_root) ::setenv("DOTNET_ROOT", powershell.dotnet_root->c_str(), 0);
+  if (!powershell.dotnet_root) return;
+  // The .NET tool needs the runtime for itself, and then starts `dotnet` from the PATH.
+  append_to_path(*powershell.dotnet_root);
+  ::setenv("DOTNET_ROOT", powershell.dotnet_root->c_str(), 0);
 }
 
 }  // namespace failsim::cli
