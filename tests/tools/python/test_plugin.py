@@ -1,4 +1,5 @@
 """Tests the pytest plugin, as the example's conftest.py loads it."""
+import ctypes
 import os
 import select
 import signal
@@ -8,6 +9,8 @@ from pathlib import Path
 import pytest
 
 from project import Project
+
+SYS_PIDFD_OPEN = 434  # The Python of conda-forge has no os.pidfd_open.
 
 
 def test_no_test_inherits_the_damage_of_another(project: Project) -> None:
@@ -148,7 +151,7 @@ def test_a_killed_pytest_leaves_nothing_behind(project: Project) -> None:
         try:
             assert b"started\n" in run.stdout
             assert project.leftovers() != []
-            processes = [os.pidfd_open(pid) for pid in processes_with(f"{project.temporary}/")]
+            processes = [ctypes.CDLL(None).syscall(SYS_PIDFD_OPEN, pid, 0) for pid in processes_with(f"{project.temporary}/")]
         finally:
             os.killpg(run.pid, signal.SIGKILL)
     assert len(processes) >= 5  # These are three nodes, the supervisor and the watchdog.
