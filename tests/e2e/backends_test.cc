@@ -112,8 +112,8 @@ TEST_P(BothBackends, TheControlEndpointHasTheGuardsOfANode) {
   start("-n 1 --no-faults --ready-file " + ready_file.string());
   const json::object ready = cli::parse_object(cli::read_file(ready_file).value()).value();
   const auto status_with = [&ready](const std::string& first, const std::string& second) {
-    return run_program({"/usr/bin/curl", "--silent", "--noproxy", "*", "--output", "/dev/null",
-                        "--write-out", "%{http_code}", "-H", first, "-H", second,
+    return run_program({"/usr/bin/env", "curl", "--silent", "--noproxy", "*", "--output",
+                        "/dev/null", "--write-out", "%{http_code}", "-H", first, "-H", second,
                         cli::plain(ready.at("url")) + "/v1/vms"})
         .out;
   };

@@ -157,8 +157,20 @@ TEST_F(Faults, AGuestWaitsForAStalledVolume) {
 TEST_F(Faults, AVolumeThatIsKilledComesBackAndNothingIsLost) {
   create("web", "node-2");
   wait_for_counter_above("web", 2);
+  const std::uint64_t counted = counter("web");
+  const std::uint64_t boot = boot_id("web");
+  const json::value killed = object("status").at("volume_pid");
   inject("volume-restart");
-  wait_for_counter_above("web", counter("web"));
+  ASSERT_TRUE(poll_until_true([&] {
+    const json::value pid = object("status").at("volume_pid");
+    return !pid.is_null() && pid != killed;
+  }));
+  const std::uint64_t resumed_at = counter("web");
+  EXPECT_GE(resumed_at, counted);
+  // The volume refuses a gap in the counter, so the same boot counts on only if no write is lost.
+  // One answer may still come from the old process.
+  wait_for_counter_above("web", resumed_at + 1);
+  EXPECT_EQ(boot_id("web"), boot);
 }
 
 TEST_F(Faults, AKilledNodeIsStartedAgainWhenItsLeaseEnds) {

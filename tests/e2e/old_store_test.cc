@@ -13,7 +13,8 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   cli::make_directories(directory_);
   const std::string archive =
       std::string(OLD_STORES) + "/format-" + std::to_string(GetParam()) + ".tar.gz";
-  ASSERT_EQ(run_program({"/usr/bin/tar", "-xzf", archive, "-C", directory_.string()}).exit, 0);
+  ASSERT_EQ(run_program({"/usr/bin/env", "tar", "-xzf", archive, "-C", directory_.string()}).exit,
+            0);
   // As a copy it gets addresses that are free here.
   cli::ClusterDescription description = *cluster().description();
   description.place = 1;
@@ -50,7 +51,8 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   EXPECT_EQ(array("vm list").size(), 2u);
 }
 
-INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Range<int>(1, kProgramLevel));
+INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Range<int>(1, kProgramLevel),
+                         testing::PrintToStringParamName());
 
 }  // namespace
 }  // namespace failsim::test

@@ -220,9 +220,12 @@ TEST_F(RocksStoreTest, ShowsThatALogFileWasRemoved) {
   write_and_copy(history, copy);
   fs::remove(log_file(copy));
   auto opened = RocksStore::open(copy, {disk_.env()});
-  if (!opened) return;  // refused: just as well
-  const auto recovered = opened.value()->recover();
-  EXPECT_TRUE(!recovered || recovered.value().synced < history.batches.size());
+  const auto claims_everything = [&history](RocksStore& store) {
+    const auto recovered = store.recover();
+    return recovered && recovered.value().synced >= history.batches.size();
+  };
+  EXPECT_FALSE(opened && claims_everything(*opened.value()));
+  EXPECT_TRUE(claims_everything(*open())) << "The original still has its log file.";
 }
 
 TEST_F(RocksStoreTest, RefusesAFlippedByteBeforeTheLastRecordOfTheLog) {

@@ -13,7 +13,9 @@ using Names = std::vector<std::string>;
 
 class MigrationStory : public testing::Test {
  protected:
-  MigrationStory() {
+  explicit MigrationStory(NodeId leader = 2) {
+    if (cluster.leader() != leader) elect(leader);
+    EXPECT_EQ(cluster.leader(), leader);
     cluster.create_vm("web", 1);
     cluster.run_until([&] { return cluster.vm_state("web") == VmState::kRunning; });
     const auto reply = cluster.migrate("web", 2);
@@ -22,6 +24,26 @@ class MigrationStory : public testing::Test {
     job = reply->task();
   }
 
+  // The other follower misses an entry, so only `wanted` can succeed the leader.
+  void elect(NodeId wanted) {
+    const NodeId former = cluster.leader();
+    const auto is_former_up = [&] { return cluster.state().node(former)->state() == pb::NODE_UP; };
+    for (const NodeId node : {1u, 2u, 3u}) {
+      if (node != wanted && node != former) cluster.cut(former, node);
+    }
+    ASSERT_TRUE(cluster.create_vm("missed", wanted, false).has_value());
+    replace_leader();
+    cluster.heal();
+    ASSERT_TRUE(cluster.run_until([&] { return !is_former_up(); }));
+    cluster.restart(former);
+    ASSERT_TRUE(cluster.run_until(is_former_up));
+  }
+  void replace_leader() {
+    const NodeId leader = cluster.leader();
+    cluster.kill(leader);
+    cluster.evidence(leader);
+    ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != kNoNode; }));
+  }
   void target_ready() {
     cluster.run_for(50 * kMillisecond);
     cluster.report(2, "web", pb::TRANSFER_READY);
@@ -32,8 +54,8 @@ class MigrationStory : public testing::Test {
     cluster.run_for(50 * kMillisecond);
   }
   void source_wants_post_copy() {
-    TransferReport converged{
-        "web", job, task().job().attempt(), pb::TRANSFER_CONVERGED, 0, "", {}, {}, true};
+    TransferReport converged{"web", job, task().job().attempt(), pb::TRANSFER_CONVERGED, 0, "", {},
+                             {},    true};
     cluster.report(1, converged);
     cluster.run_for(50 * kMillisecond);
   }
@@ -72,6 +94,18 @@ class MigrationStory : public testing::Test {
   MemberCluster cluster{3};
   TaskId job = 0;
 };
+
+class MigrationLedByAThirdNode : public MigrationStory {
+ protected:
+  MigrationLedByAThirdNode() : MigrationStory(3) {}
+};
+
+class MigrationLedBy : public MigrationStory, public testing::WithParamInterface<NodeId> {
+ protected:
+  MigrationLedBy() : MigrationStory(GetParam()) {}
+};
+INSTANTIATE_TEST_SUITE_P(Node, MigrationLedBy, testing::Values(1u, 2u, 3u),
+                         testing::PrintToStringParamName());
 
 TEST_F(MigrationStory, ACanceledOneTellsHowMuchItHadSent) {
   target_ready();
@@ -241,10 +275,10 @@ TEST_F(MigrationStory, ATargetThatAloneSeesAFailureIsBelievedInTheEnd) {
   EXPECT_TRUE(cluster.executes(1, "web"));
 }
 
-TEST_F(MigrationStory, ASourceThatDiesAfterTheReleaseDoesNotStopTheHandOver) {
+TEST_P(MigrationLedBy, ASourceThatDiesAfterTheReleaseDoesNotStopTheHandOver) {
   target_ready();
   source_converges();
-  if (cluster.leader() == 1) GTEST_SUCCEED();
+  ASSERT_EQ(cluster.leader(), GetParam());
   cluster.report(1, "web", pb::TRANSFER_RELEASED);
   cluster.kill(1);
   cluster.report(2, "web", pb::TRANSFER_HOLDS_ALL);
@@ -432,14 +466,9 @@ TEST_F(MigrationStory, PagesGetMoreTimeWhenTheirSourceMaySendLessAndNeverLess) {
   EXPECT_EQ(limit(0), (512 - 16) * kSecond);
 }
 
-TEST_F(MigrationStory, ANewLeaderEndsAPostCopyThatItDidNotBegin) {
+TEST_F(MigrationLedByAThirdNode, ANewLeaderEndsAPostCopyThatItDidNotBegin) {
   come_to_post_copy();
-  const NodeId leader = cluster.leader();
-  if (leader == 3) {
-    cluster.kill(3);
-    cluster.evidence(3);
-    ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != kNoNode; }));
-  }
+  replace_leader();
   EXPECT_TRUE(pages_follow());
   cluster.report(2, "web", pb::TRANSFER_HOLDS_PAGES);
   ASSERT_TRUE(cluster.run_until([&] { return task().complete(); }));
@@ -455,14 +484,9 @@ TEST_F(MigrationStory, APhaseThatLastsTooLongEndsInFailure) {
   EXPECT_TRUE(cluster.executes(1, "web"));
 }
 
-TEST_F(MigrationStory, ANewLeaderContinuesWhereTheOldOneStopped) {
+TEST_F(MigrationLedByAThirdNode, ANewLeaderContinuesWhereTheOldOneStopped) {
   target_ready();
-  const NodeId leader = cluster.leader();
-  if (leader == 3) {
-    cluster.kill(3);
-    cluster.evidence(3);
-    ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != kNoNode; }));
-  }
+  replace_leader();
   source_converges();
   EXPECT_EQ(phase(), MigrationState::kMove);
 }

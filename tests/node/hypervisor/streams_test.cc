@@ -193,8 +193,10 @@ TEST_P(Streams, NothingIsLeftWhenTheTargetRefuses) {
   expect_no_handle_left();
 }
 
-INSTANTIATE_TEST_SUITE_P(Numbers, Streams, testing::Values(1, 2, 4, 8));
-INSTANTIATE_TEST_SUITE_P(Numbers, SeveralStreams, testing::Values(2, 4, 8));
+INSTANTIATE_TEST_SUITE_P(Numbers, Streams, testing::Values(1, 2, 4, 8),
+                         testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Numbers, SeveralStreams, testing::Values(2, 4, 8),
+                         testing::PrintToStringParamName());
 
 // Connections of a source whose idea of the transfer is another one.
 TEST(StreamsOfAnotherNumber, AreNotAccepted) {

@@ -110,7 +110,8 @@ TEST_P(ChaosOfSizes, BreaksNoInvariantAndReplays) {
   run_twice(1001, 4, GetParam());
 }
 
-INSTANTIATE_TEST_SUITE_P(Nodes, ChaosOfSizes, testing::Values(1u, 2u, 4u, 5u, 7u));
+INSTANTIATE_TEST_SUITE_P(Nodes, ChaosOfSizes, testing::Values(1u, 2u, 4u, 5u, 7u),
+                         testing::PrintToStringParamName());
 
 }  // namespace
 }  // namespace failsim::explore

@@ -96,7 +96,7 @@ TEST_F(PostCopy, AGuestThatWillNotConvergeGoesOnAtTheTargetAndItsPagesFollow) {
   EXPECT_FALSE(world().process(source_)->host().has_guest("web"));
 }
 
-TEST_F(PostCopy, AModelledGuestSendsItsSizeOnly) {
+TEST_F(PostCopy, AModelledGuestSendsItsSizeOnlyInSimulation) {
   pb::VmConfig config = busy_vm();
   config.set_modelled(true);
   begin_migration(config);
@@ -121,7 +121,7 @@ TEST_F(PostCopy, TheNextMigrationGoesBack) {
   expect_alive("web", source_);
 }
 
-TEST_F(PostCopy, ACancelIsRefused) {
+TEST_F(PostCopy, ACancelIsRefusedInSimulation) {
   migrate_until_pages_follow();
   EXPECT_EQ(static_cast<Code>(cancel("web").code()), Code::kInvalidState);
   expect_completed();
@@ -220,11 +220,16 @@ TEST_F(PostCopy, LinkIsCutForGoodAndTheVmStartsAnewInTheEnd) {
 
 TEST_F(PostCopy, TheReleaseIsLostAndTheSourceResumes) {
   begin_migration();
-  wait("Move", [this] { return migration_state("web") == MigrationState::kMove; });
+  wait("the release is sent", [this] {
+    Sender* sender =
+        world().process(source_)->host().sender("web", job_, last_job("web").attempt());
+    return sender != nullptr && sender->server() != nullptr;
+  });
+  ASSERT_EQ(following(), nullptr) << "The release must still be on its way.";
   world().network().add(source_, target_,
                         LinkRule{.does = LinkRule::Does::kCut, .only = Traffic::kData});
   wait_for_task(job_);
-  if (owner("web") != source_) return;  // it was there already
+  EXPECT_EQ(owner("web"), source_);
   EXPECT_EQ(migration_state("web"), MigrationState::kFailure);
   EXPECT_EQ(state().vm("web")->boot_id(), boot_);
   expect_alive("web", source_);
