@@ -55,7 +55,7 @@ function(failsim_client_test name file)
   set_tests_properties(Deep/${name} PROPERTIES ENVIRONMENT TEST_BACKEND=processes)
 endfunction()
 
-foreach(part planted lint skips model cluster storage node scenarios tools tools/python e2e powershell clients examples docs fuzz)
+foreach(part planted lint model cluster skips storage node scenarios tools tools/python e2e powershell clients examples docs fuzz)
   if(part MATCHES "python|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()
