@@ -151,7 +151,7 @@ def isolated_environment(scratch, programs, page):
     return environment | {
         "PATH": os.pathsep.join(path), "TYPED_PAGE": str(page), "BROWSER": "true", "NO_COLOR": "1",
         "LC_ALL": "C.UTF-8", "PSModulePath": str(ROOT / "tools/windows/powershell"),
-        "POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off"}
+        "POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "FAILSIM_EXIT_WITH": str(os.getpid())}
 
 
 def run_script(script, directory, environment, seconds):

@@ -9,6 +9,7 @@ add_executable(e2e_test
   changed_cluster.cc
   computer_records_test.cc
   endurance_test.cc
+  exit_with_test.cc
   failpoint_test.cc
   failure_test.cc
   fault_test.cc

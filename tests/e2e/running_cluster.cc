@@ -24,6 +24,7 @@ void ClusterTest::SetUp() {
   directory_ = base_ / "cluster";
   ::setenv("XDG_STATE_HOME", (base_ / "state").c_str(), 1);
   ::unsetenv("FAILSIM_CLUSTER");
+  ::setenv("FAILSIM_EXIT_WITH", std::to_string(::getpid()).c_str(), 1);
 }
 
 void ClusterTest::TearDown() {

@@ -158,10 +158,6 @@ void format_prepared_stores(const ClusterDirectory& directory,
 }
 
 // A marker says that what else lies there is ours, from a birth that did not end.
-fs::path marker(const ClusterDirectory& directory) {
-  return directory.path() / "being-created";
-}
-
 void clear_unfinished(const ClusterDirectory& directory) {
   for (std::uint32_t id = 1; id <= kLastMember; ++id) fs::remove_all(directory.node(id));
   fs::remove_all(directory.volume());
@@ -250,14 +246,18 @@ void check_creation(const CreationOptions& options) {
   node_executable();
 }
 
+fs::path creation_marker(const ClusterDirectory& directory) {
+  return directory.path() / "being-created";
+}
+
 void begin_creation(const ClusterDirectory& directory) {
-  replace_file(marker(directory), "");
+  replace_file(creation_marker(directory), "");
 }
 
 void check_creation(const ClusterDirectory& directory, const CreationOptions& options) {
   check_creation(options);
   std::error_code error;
-  if (fs::exists(marker(directory), error)) return;
+  if (fs::exists(creation_marker(directory), error)) return;
   for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), error)) {
     const fs::path name = entry.path().filename();
     if (name == "lock" || name == "supervisor.log") continue;
@@ -292,7 +292,7 @@ ClusterDescription create_cluster(const ClusterDirectory& directory,
     format_stores(directory, description);
   }
   directory.write_description(description);
-  remove_file(marker(directory));
+  remove_file(creation_marker(directory));
   return description;
 }
 

@@ -41,6 +41,7 @@ void check_creation(const CreationOptions& options);
 void check_creation(const ClusterDirectory& directory, const CreationOptions& options);
 // Marks the directory as containing a cluster that is being created, regardless of other files.
 void begin_creation(const ClusterDirectory& directory);
+fs::path creation_marker(const ClusterDirectory& directory);
 
 // Creates the cluster in an existing directory. An interrupted creation starts over.
 ClusterDescription create_cluster(const ClusterDirectory& directory,

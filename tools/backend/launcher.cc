@@ -7,59 +7,29 @@
 
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "cluster/base/units.h"
 #include "cluster/state/seeded.h"
-#include "node/incident/evidence_json.h"
-#include "node/journal/action_journal.h"
-#include "storage/breakpoint_file.h"
 #include "tools/backend/client/control.h"
-#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
 #include "tools/backend/client/registry.h"
+#include "tools/backend/directory_cleanup.h"
+#include "tools/backend/directory_lock.h"
 #include "tools/backend/gateway.h"
 #include "tools/backend/processes/cluster_network.h"
-#include "tools/backend/processes/node_disks.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/snapshot_manifest.h"
 #include "tools/backend/supervisor.h"
+#include "tools/backend/tie.h"
+#include "tools/backend/watchdog.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
 namespace {
-
-constexpr std::chrono::milliseconds kDownLimit{15'000};
-constexpr std::chrono::milliseconds kKillLimit{5'000};
-
-// Held by whoever runs the cluster of a directory; a fork shares it.
-class DirectoryLock {
- public:
-  explicit DirectoryLock(const ClusterDirectory& directory) {
-    make_directories(directory.path());
-    descriptor_ =
-        ::open(directory.lock_file().c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    if (descriptor_ < 0) {
-      fail_errno("Opening " + directory.lock_file().string() + " failed",
-                 "Choose a writable directory.");
-    }
-    if (::flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
-    ::close(descriptor_);
-    fail(Code::kAlreadyExists,
-         "The cluster in " + directory.path().string() + " is already running.",
-         "Use it, stop it with `failsim down`, or choose another directory with --dir.");
-  }
-  ~DirectoryLock() { ::close(descriptor_); }
-  DirectoryLock(const DirectoryLock&) = delete;
-  DirectoryLock& operator=(const DirectoryLock&) = delete;
-
- private:
-  int descriptor_ = -1;
-};
 
 void refuse_contradiction(const LaunchOptions& options, const ClusterDescription& found) {
   const std::string there = "The cluster in " + options.directory.path().string();
@@ -108,27 +78,6 @@ void refuse_contradiction(const LaunchOptions& options, const ClusterDescription
   }
 }
 
-// Children of a supervisor that was killed: the kernel has told them to die, this waits for it.
-bool kill_leftovers(const ClusterDirectory& directory) {
-  const std::optional<RunningProcesses> running = directory.processes();
-  if (!running) return false;
-  bool any = false;
-  for (const RunningChild& child : running->children) {
-    any |= send_signal(child.process, SIGKILL);
-  }
-  for (const RunningChild& child : running->children) {
-    if (wait_until_gone(child.process, kKillLimit)) continue;
-    fail(Code::kTimeout,
-         child.name + " (process " + std::to_string(child.process.pid) + ") does not exit.",
-         "See what blocks it with: ps -o stat,wchan " + std::to_string(child.process.pid));
-  }
-  remove_file(directory.processes_file());
-  remove_file(directory.endpoints_file());
-  remove_file(directory.winrm_file());
-  remove_file(directory.strict_file());
-  return any;
-}
-
 // The cluster remembers where it is, and whether it is recorded: the next `up` goes on with it.
 ClusterDescription remembered(const LaunchOptions& options, ClusterDescription description) {
   const std::uint64_t wanted = options.record_limit_bytes.value_or(description.record_limit_bytes);
@@ -151,55 +100,15 @@ bool is_copy(const ClusterDirectory& directory, const ClusterDescription& descri
   return false;
 }
 
-// What a cluster that does not run has put into its directory: VMs, disks, recordings.
-void remove_content(const ClusterDirectory& directory) {
-  std::vector<fs::path> ours = {directory.cluster_file(),
-                                directory.volume(),
-                                directory.bootstrap_file(),
-                                directory.token_file(),
-                                directory.secret_file(),
-                                directory.certificate_file(),
-                                directory.certificate_key_file(),
-                                directory.endpoints_file(),
-                                directory.processes_file(),
-                                directory.supervisor_log(),
-                                directory.winrm_file(),
-                                directory.winrm_log(),
-                                directory.strict_file(),
-                                directory.coverage_file(),
-                                directory.remote(),
-                                directory.path() / "control.sock",
-                                directory.path() / "failpoints",
-                                lockstep_folder(directory),
-directory.path() / node::ActionJournal::kFolder,
-directory.path() / incident::kEvidenceFile,
-                                directory.path() / kBreakpointsFolder,
-                                disks_folder(directory),
-                                directory.path() / kLinkFile,
-                                directory.path() / kNamesFile,
-                                directory.initial_state_file(),
-                                directory.reserved_instances_file(),
-                                snapshots_folder(directory),
-                                locks_folder(directory),
-                                directory.backup_file()};
-  for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
-  std::error_code error;
-  for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), error)) {
-    if (entry.path().extension() == ".fsobs") ours.push_back(entry.path());
-  }
-  for (const fs::path& path : ours) {
-    fs::remove_all(path, error);
-    if (!error) continue;
-    fail(Code::kWriteFault, path.string() + " cannot be removed: " + error.message() + ".",
-         "Remove it yourself.");
-  }
-}
-
 ClusterDescription make_or_take_up(const LaunchOptions& options) {
   claim_directory(options.directory.path());
   std::optional<ClusterDescription> found = options.directory.description();
   if (found && options.fresh) {
     kill_leftovers(options.directory);
+    if (std::optional<Tie> tie = read_tie(options.directory)) {
+      tie->is_temporary = true;  // Until here, a failed launch leaves the old cluster intact.
+      write_tie(options.directory, *tie);
+    }
     begin_creation(options.directory);
     remove_content(options.directory);
     found.reset();
@@ -316,11 +225,13 @@ void detach_streams(const ClusterDirectory& directory) {
 
 // The life of the supervisor's process; ends it.
 [[noreturn]] void run_supervisor(const LaunchOptions& options,
-                                 const ClusterDescription& description, int channel) {
+                                 const ClusterDescription& description, int channel,
+                                 Watchdog& watchdog) {
   ::signal(SIGPIPE, SIG_IGN);
   bool reported = false;
   int status = 0;
   try {
+    watchdog.announce_supervisor();
     detach_streams(options.directory);
     SupervisorOptions supervisor = supervision_of(options, description);
     supervisor.on_ready = [&](const json::object& endpoints) {
@@ -344,7 +255,7 @@ void detach_streams(const ClusterDirectory& directory) {
 
 // Forks the supervisor; returns in the caller alone, with the end of the pipe that it reports on.
 int fork_supervisor(const LaunchOptions& options, const ClusterDescription& description,
-                    Life life) {
+                    Life life, Watchdog& watchdog) {
   int channel[2];
   if (::pipe2(channel, O_CLOEXEC) != 0) fail_errno("Opening a pipe failed", "Try again.");
   std::cout << std::flush;
@@ -365,7 +276,7 @@ int fork_supervisor(const LaunchOptions& options, const ClusterDescription& desc
     ::prctl(PR_SET_PDEATHSIG, SIGTERM);
     if (::getppid() != caller) ::_exit(kExitFailed);
   }
-  run_supervisor(options, description, channel[1]);
+  run_supervisor(options, description, channel[1], watchdog);
 }
 
 json::object receive_report(int channel, const ClusterDirectory& directory) {
@@ -396,9 +307,10 @@ json::object launch_in_background(const LaunchOptions& options, Life life) {
   check(options);
   int channel = -1;
   {
-    const DirectoryLock lock(options.directory);
+    Watchdog watchdog(options);
+    const DirectoryLock lock = watchdog.lock_directory();
     const ClusterDescription description = prepare(options);
-    channel = fork_supervisor(options, description, life);
+    channel = fork_supervisor(options, description, life, watchdog);
   }
   set_interrupt_note("The cluster is still starting; stop it with: failsim down --dir " +
                      shell_word(options.directory.path().string()) + "\n");
@@ -410,7 +322,9 @@ json::object launch_in_background(const LaunchOptions& options, Life life) {
 int launch_in_foreground(const LaunchOptions& options, bool follow_logs,
                          const std::function<void(const json::object&)>& on_ready) {
   check(options);
-  const DirectoryLock lock(options.directory);
+  Watchdog watchdog(options);
+  const DirectoryLock lock = watchdog.lock_directory();
+  watchdog.announce_supervisor();
   SupervisorOptions supervisor = supervision_of(options, prepare(options));
   supervisor.follow_logs = follow_logs;
   supervisor.on_ready = on_ready;
@@ -429,19 +343,19 @@ bool take_down(const ClusterDirectory& directory) {
       // It hangs or is ending: its end below says which.
       send_signal(running->supervisor, SIGTERM);
     }
-    if (!wait_until_gone(running->supervisor, kDownLimit)) {
-      send_signal(running->supervisor, SIGKILL);
-      wait_until_gone(running->supervisor, kKillLimit);
-    }
+    wait_or_kill(running->supervisor);
   }
   any |= kill_leftovers(directory);
   Registry(state_directory()).forget(directory.path());
+  if (const auto tie = read_tie(directory); tie && !tie->is_temporary) untie(directory);
   return any && description.has_value();
 }
 
 void purge(const ClusterDirectory& directory) {
-  const DirectoryLock lock(directory);
+  const DirectoryLock lock = DirectoryLock::take(directory);
+  kill_sandboxes(directory);
   remove_content(directory);
+  if (const std::optional<Tie> tie = untie(directory)) remove_created_directories(directory, *tie);
 }
 
 }  // namespace failsim::cli

@@ -33,6 +33,8 @@ struct LaunchOptions {
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
   bool intercepts = false;   // the nodes show their requests to a fault sweep
   MakeBackend make_backend = make_processes_backend;
+  // The cluster stops when this process exits, and is deleted if this launch created it (tie.h).
+  std::optional<ProcessMark> exit_with = std::nullopt;
 };
 
 // How long a cluster in the background lives.

@@ -1,10 +1,12 @@
 #include "tools/base/process.h"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
 #include <sstream>
 #include <string>
+#include <thread>
 
 #include <poll.h>
 #include <sys/syscall.h>
@@ -17,6 +19,13 @@ namespace failsim::cli {
 namespace {
 
 // The calls of <sys/pidfd.h> go by their numbers: the header of glibc 2.36 is not usable from C++.
+// Headers older than Linux 5.3 lack the numbers, too.
+#ifndef SYS_pidfd_open
+#define SYS_pidfd_open 434
+#endif
+#ifndef SYS_pidfd_send_signal
+#define SYS_pidfd_send_signal 424
+#endif
 
 std::string boot_id() {
   std::string text = read_file("/proc/sys/kernel/random/boot_id").value_or("");
@@ -24,7 +33,7 @@ std::string boot_id() {
   return text;
 }
 
-// A descriptor of exactly the marked process; -1 if it is gone.
+// A descriptor of exactly the marked process; -1 if it is gone, or if the kernel has no pidfd.
 class ProcessHandle {
  public:
   explicit ProcessHandle(const ProcessMark& mark) {
@@ -98,6 +107,16 @@ std::optional<ProcessStat> stat_of(pid_t pid) {
   return read;
 }
 
+bool poll_until_gone(const ProcessMark& mark, std::chrono::steady_clock::time_point deadline) {
+  using namespace std::chrono_literals;
+  for (auto pause = 1ms; is_alive(mark); pause = std::min(2 * pause, 50ms)) {
+    const auto now = std::chrono::steady_clock::now();
+    if (now >= deadline) return false;
+    std::this_thread::sleep_until(std::min(now + pause, deadline));
+  }
+  return true;
+}
+
 }  // namespace
 
 std::optional<ProcessMark> mark_of(pid_t pid) {
@@ -124,8 +143,11 @@ bool is_alive(const ProcessMark& mark) {
 
 bool send_signal(const ProcessMark& mark, int signal) {
   const ProcessHandle process(mark);
-  if (process.get() < 0) return false;
-  if (::syscall(SYS_pidfd_send_signal, process.get(), signal, nullptr, 0) == 0) return true;
+  if (process.get() >= 0 &&
+      ::syscall(SYS_pidfd_send_signal, process.get(), signal, nullptr, 0) == 0)
+    return true;
+  if (!is_alive(mark)) return false;
+  if (::kill(mark.pid, signal) == 0) return true;
   if (errno == ESRCH) return false;
   fail_errno("Signalling process " + std::to_string(mark.pid) + " failed",
              "Use the account that started the cluster.");
@@ -133,8 +155,8 @@ bool send_signal(const ProcessMark& mark, int signal) {
 
 bool wait_until_gone(const ProcessMark& mark, std::chrono::milliseconds limit) {
   const ProcessHandle process(mark);
-  if (process.get() < 0) return true;
   const auto deadline = std::chrono::steady_clock::now() + limit;
+  if (process.get() < 0) return poll_until_gone(mark, deadline);
   while (true) {
     const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(
         deadline - std::chrono::steady_clock::now());

@@ -12,6 +12,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/launcher.h"
+#include "tools/backend/tie.h"
 #include "tools/cli/migration_account.h"
 
 namespace failsim::cli {
@@ -32,11 +33,7 @@ fs::path choose_directory(bool keep) {
       if (!fs::exists(path)) return path;
     }
   }
-  std::string pattern = (fs::temp_directory_path() / "failsim-demo-XXXXXX").string();
-  if (::mkdtemp(pattern.data()) == nullptr) {
-    fail_errno("Creating a temporary directory failed", "Set TMPDIR to a writable directory.");
-  }
-  return pattern;
+  return fs::absolute(fs::temp_directory_path()) / ("failsim-demo-" + random_hex(8));
 }
 
 class Demo {
@@ -119,6 +116,7 @@ int Demo::run() {
       if (!failure) failure = caught;
     }
   }
+  if (failure) untie(directory_);  // The logs are kept.
   conclude(failure);
   if (failure) throw *failure;
   return 0;
@@ -145,6 +143,7 @@ std::string Demo::bring_up() {
   options.birth.name = keep_ ? directory_.path().filename().string() : "demo";
   // A node is Down after 750 ms of silence, so that the story does not last.
   options.birth.properties = {"SameSubnetDelay=250", "SameSubnetThreshold=3"};
+  if (!keep_) options.exit_with = mark_of(::getpid());
   launch_in_background(options, keep_ ? Life::kUntilDown : Life::kUntilCallerEnds);
   client_.emplace(directory_, *directory_.description(), context_.options().time_limit);
   const json::value status = client_->get("/v1/status");
@@ -325,7 +324,7 @@ void Demo::conclude(const std::optional<Failure>& failure) {
     context_.output().table({"WHAT", "TIME", "OUTCOME"}, rows);
   }
   if (!keep_ && !failure) {
-    fs::remove_all(directory_.path());
+    purge(directory_);
     context_.output().message(
         "To start your own cluster:\n"
         "  failsim up --detach\n"

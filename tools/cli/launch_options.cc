@@ -1,7 +1,11 @@
 #include "tools/cli/launch_options.h"
 
+#include <climits>
+#include <cstdlib>
+
 #include <boost/algorithm/string/split.hpp>
 #include <boost/algorithm/string/trim.hpp>
+#include <unistd.h>
 
 #include "cluster/base/units.h"
 #include "cluster/property/profile.h"
@@ -98,7 +102,35 @@ void choose_backend(const Arguments& arguments, LaunchOptions& options) {
   options.make_backend = virtual_backend_factory();
 }
 
+// Returns 0 if the parent has exited. The process that adopts an orphan is usually in another
+// session, whereas a child inherits the session of its parent unless it starts its own.
+pid_t original_parent() {
+  const pid_t parent = ::getppid();
+  const pid_t session = ::getsid(0);
+  return session == ::getpid() || session == ::getsid(parent) ? parent : 0;
+}
+
 }  // namespace
+
+std::optional<ProcessMark> exit_with_process(const Arguments& arguments) {
+  const bool is_given = arguments.given("--exit-with");
+  const std::string source = is_given ? "--exit-with" : "FAILSIM_EXIT_WITH";
+  const char* const inherited = is_given ? nullptr : std::getenv(source.c_str());
+  if (!is_given && (inherited == nullptr || *inherited == '\0')) return std::nullopt;
+  const std::string text = is_given ? arguments.text(source) : inherited;
+  const std::string next = "Give the ID of a running process, such as $$ in a shell.";
+  if (text == "parent") {
+    if (auto parent = mark_of(original_parent())) return parent;
+    fail_usage(source + ": the parent process has exited, or is outside this container.", next);
+  }
+  const Result<std::uint64_t> pid = parse_count(text, 1, INT_MAX);
+  if (!pid) {
+    fail_usage(source + ": \"" + shortened(text) + "\" is neither a process ID nor `parent`.",
+               next);
+  }
+  if (auto process = mark_of(static_cast<pid_t>(pid.value()))) return process;
+  fail_usage(source + ": process " + text + " is not running.", next);
+}
 
 LaunchOptions launch_options(const Context& context, const Arguments& arguments) {
   const std::string name = cluster_name(context, arguments);
@@ -211,6 +243,9 @@ std::vector<Argument> up_arguments() {
           "processes"),
       flag("--detach",
            "Run in the background; return when every node is Up and a leader is elected"),
+      option("--exit-with", "PID|parent",
+             "Stop the cluster when this process exits or is killed, and delete the cluster if "
+             "this command created it (default: FAILSIM_EXIT_WITH)"),
       option("--ready-file", "FILE",
              "Write the cluster's addresses, token and passwords to this JSON file. The file "
              "exists only while the cluster is ready"),

@@ -21,6 +21,10 @@ Argument s2d_option();
 Argument sandbox_memory_option();
 std::uint64_t sandbox_memory(const Arguments& arguments);
 
+// Reads --exit-with, or else FAILSIM_EXIT_WITH. Throws a usage error unless that process is
+// running.
+std::optional<ProcessMark> exit_with_process(const Arguments& arguments);
+
 // Throws a usage error if an option is invalid. A command may declare only some of the options.
 LaunchOptions launch_options(const Context& context, const Arguments& arguments);
 

@@ -7,7 +7,10 @@
 #include <optional>
 #include <utility>
 
+#include <unistd.h>
+
 #include "cluster/base/units.h"
+#include "tools/backend/tie.h"
 #include "tools/check/wording.h"
 #include "tools/cli/run_result.h"
 #include "tools/cli/side_by_side.h"
@@ -100,12 +103,12 @@ milliseconds timeout_of(const Arguments& arguments) {
 // /var/tmp is on a disk where /tmp may be memory, and nodes sync what they write.
 fs::path temporary_directory() {
   const char* chosen = std::getenv("TMPDIR");
-  std::string pattern =
-      fs::path(chosen != nullptr ? chosen : "/var/tmp") / "failsim-scenario-XXXXXX";
-  if (::mkdtemp(pattern.data()) == nullptr) {
+  const fs::path parent = fs::current_path() / (chosen != nullptr ? chosen : "/var/tmp");
+  if (::access((parent / ".").c_str(), W_OK) != 0) {
     fail_errno("Creating a temporary directory failed", "Set TMPDIR to a writable directory.");
   }
-  return pattern;
+  // The launch creates the directory, so that it is removed if this process is killed.
+  return parent / ("failsim-scenario-" + random_hex(8));
 }
 
 json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
@@ -128,6 +131,7 @@ return story.evidence;
                      list_of({keys.begin(), keys.end()}) + ".";
   }
   result["real_ms"] = outcome.duration / kMillisecond;
+  untie(directory);
   if (outcome.verdict == Verdict::kPass) {
     fs::remove_all(place);
   } else {

@@ -13,6 +13,7 @@
 #include "tools/backend/launcher.h"
 #include "tools/backend/operations/reset.h"
 #include "tools/backend/operations/snapshot.h"
+#include "tools/backend/tie.h"
 #include "tools/base/readable.h"
 #include "tools/check/wording.h"
 #include "tools/cli/import_option.h"
@@ -93,18 +94,25 @@ void warn_of_other_clusters(Context& context, const Arguments& arguments,
   is_chosen ? context.output().message(warning) : context.confirm(warning);
 }
 
+LaunchOptions options_of_up(const Context& context, const Arguments& arguments) {
+  LaunchOptions options = launch_options(context, arguments);
+  options.exit_with = exit_with_process(arguments);
+  wait_for_watchdog(options.directory);
+  return options;
+}
+
 int up_from_file(Context& context, const Arguments& arguments) {
   const whatif::ClusterFile file = file_to_import(context, arguments);
   const bool is_named = arguments.given("--name") || !context.options().cluster.empty();
   const LaunchOptions options =
-      launch_options(context, is_named ? arguments : arguments.with("--name", file.name));
+      options_of_up(context, is_named ? arguments : arguments.with("--name", file.name));
   warn_of_other_clusters(context, arguments, options);
   return launch_imported(context, file, options, arguments.flag("--detach"));
 }
 
 int up(Context& context, const Arguments& arguments) {
   if (arguments.given("--import")) return up_from_file(context, arguments);
-  const LaunchOptions options = launch_options(context, arguments);
+  const LaunchOptions options = options_of_up(context, arguments);
   warn_of_other_clusters(context, arguments, options);
   const bool goes_on = options.directory.description().has_value() && !options.fresh;
   const auto ready = [&](const json::object& endpoints) {
@@ -122,10 +130,13 @@ int down(Context& context, const Arguments& arguments) {
   const bool ran = take_down(directory);
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);
+  const std::optional<Tie> tie = read_tie(directory);
+  const std::string until =
+      tie ? " until process " + std::to_string(tie->owner.pid) + " exits." : ".";
   context.output().message("Cluster " + description.name + (ran ? " is down" : " was not running") +
                            (description.is_virtual ? "; a virtual cluster keeps nothing but its logs and events."
                             : is_purged            ? ", and its data has been removed."
-                            : ran ? "; " + directory.path().string() + " keeps its state."
+                            : ran ? "; " + directory.path().string() + " keeps its state" + until
                                   : "."));
   if (context.json()) {
     context.output().data(json::object{{"cluster", description.name},
@@ -187,6 +198,7 @@ std::vector<Verb> cluster_verbs() {
        "  failsim up --on virtual --profile 2022 --detach\n"
        "  failsim up --winrm --detach\n"
        "  failsim up --dir ./c1 --seed 7 --ready-file ready.json --detach\n"
+       "  failsim up --dir ./c1 --exit-with parent --detach\n"
        "  failsim up --netns --detach\n"
        "  failsim up --listen 0.0.0.0 --no-faults --detach\n"
        "  failsim up --record --detach\n",

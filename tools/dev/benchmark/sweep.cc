@@ -33,7 +33,8 @@ class ResetCluster {
   // Returns the time in milliseconds.
   double run(std::vector<std::string> words) const {
     words.insert(words.begin(), {program_, "--dir", (place_ / "cluster").string()});
-    const CommandResult result = run_command(words, {"XDG_STATE_HOME=" + place_.string()});
+    const CommandResult result =
+        run_command(words, {"XDG_STATE_HOME=" + place_.string(), "FAILSIM_EXIT_WITH=parent"});
     if (result.exit != 0) cli::fail(Code::kInvalidState, result.errors, "");
     return result.seconds * 1e3;
   }

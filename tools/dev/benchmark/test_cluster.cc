@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "tools/backend/client/tasks.h"
+#include "tools/backend/tie.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
 #include "tools/dev/benchmark/command.h"
@@ -54,6 +55,15 @@ std::string sentence_of(const std::vector<std::string>& words) {
   return text;
 }
 
+void keep_logs(const cli::ClusterDirectory& directory) {
+  try {
+    cli::untie(directory);
+    std::cerr << "The logs are in " << directory.path().string() << ".\n";
+  } catch (const cli::Failure& failure) {
+    std::cerr << "The logs cannot be kept. " << failure.error.message << "\n";
+  }
+}
+
 }  // namespace
 
 // /var/tmp is on a disk where /tmp may be memory, and what is measured here is fsynced.
@@ -85,7 +95,7 @@ TestCluster::TestCluster(std::uint32_t nodes, const std::vector<std::string>& mo
     up(nodes, more, beats);
   } catch (...) {
     run_failsim(directory_, {"down"});
-    std::cerr << "The logs are in " << directory_.path().string() << ".\n";
+    keep_logs(directory_);
     throw;
   }
 }
@@ -94,14 +104,14 @@ TestCluster::~TestCluster() {
   const CommandResult result = run_failsim(directory_, {"down"});
   if (result.exit != 0) std::cerr << "failsim down: " << error_message(result) << "\n";
   if (result.exit != 0 || std::uncaught_exceptions() > 0) {
-    std::cerr << "The logs are in " << directory_.path().string() << ".\n";
+    keep_logs(directory_);
     return;
   }
   discard(place_);
 }
 
 void TestCluster::up(std::uint32_t nodes, const std::vector<std::string>& more, Beats beats) {
-  std::vector<std::string> words = {"up", "--name", "bench", "--detach"};
+  std::vector<std::string> words = {"up", "--name", "bench", "--detach", "--exit-with=parent"};
   if (beats == Beats::kFrequent) {
     words.insert(words.end(), {"--set", "SameSubnetDelay=250", "--set", "SameSubnetThreshold=3"});
   }
@@ -118,7 +128,7 @@ void TestCluster::down() {
 }
 
 void TestCluster::up_again() {
-  const VerbResult result = try_verb({"up", "--detach"});
+  const VerbResult result = try_verb({"up", "--detach", "--exit-with=parent"});
   if (result.exit != 0) cli::fail(Code::kNodeNotAvailable, result.message, "");
   up_seconds_ = result.seconds;
 }

@@ -170,6 +170,7 @@ std::future<Performed> bring_up(const ClusterDirectory& directory, bool netns) {
   }
   std::vector<std::string> command = {fs::read_symlink("/proc/self/exe").string(), "up",
                                       "--output=json", "--dir", directory.path().string()};
+  command.emplace_back("--exit-with=parent");
   if (netns) command.emplace_back("--netns");
   const pid_t supervisor = spawn(command, directory.supervisor_log());
   return std::async(std::launch::async, [directory, supervisor] {

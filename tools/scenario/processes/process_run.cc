@@ -173,6 +173,7 @@ ClusterDescription launch_for(const Scenario& scenario, const ClusterDirectory& 
   options.faults = true;
   options.netns = netns;
   options.record_limit_bytes = kRecordLimitBytes;
+  options.exit_with = mark_of(::getpid());
   launch_in_background(options, Life::kUntilCallerEnds);
   ClusterDescription description = *directory.description();
   const scenario::AllNodes all = all_nodes(scenario);

@@ -32,6 +32,7 @@ struct ProcessStory {
 // The scenario has passed lint; the directory is empty or missing and stays behind with the logs
 // and recordings. Nothing runs when this returns. A run that does not end within `timeout` is ended
 // and says so ("timeout"). `netns`: each process has a network namespace of its own.
+// The directory is deleted when this process exits, unless it is untied (tools/backend/tie.h).
 ProcessStory run_on_processes(const scenario::Scenario& scenario, const ClusterDirectory& directory,
                               std::chrono::milliseconds timeout, bool netns);
 

@@ -1,0 +1,138 @@
+#include "tools/backend/directory_cleanup.h"
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <fstream>
+#include <utility>
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "node/incident/evidence_json.h"
+#include "node/journal/action_journal.h"
+#include "storage/breakpoint_file.h"
+#include "tools/backend/birth.h"
+#include "tools/backend/client/lockstep_client.h"
+#include "tools/backend/operations/operation_lock.h"
+#include "tools/backend/processes/node_disks.h"
+#include "tools/backend/snapshot_files.h"
+#include "tools/base/errors.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr std::chrono::milliseconds kDownLimit{15'000};
+constexpr std::chrono::milliseconds kKillLimit{5'000};
+
+// Every sandbox mounts the file remote/ACCOUNT/passwd of its cluster.
+bool is_sandbox_of(const ClusterDirectory& directory, const fs::path& process) {
+  std::string name;
+  std::ifstream(process / "comm") >> name;
+  struct stat status = {};
+  if (name != "bwrap" || ::stat(process.c_str(), &status) != 0 || status.st_uid != ::geteuid())
+    return false;
+  std::ifstream words(process / "cmdline");
+  std::error_code absent;
+  for (std::string word; std::getline(words, word, '\0');) {
+    if (word.ends_with("/passwd") &&
+        fs::equivalent(fs::path(word).parent_path().parent_path(), directory.remote(), absent))
+      return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+void kill_sandboxes(const ClusterDirectory& directory) {
+  // A sandbox can fork during the search, so the search is repeated until it finds none.
+  for (bool searches = fs::exists(directory.remote()); std::exchange(searches, false);) {
+    for (const fs::directory_entry& entry : fs::directory_iterator("/proc")) {
+      if (!is_sandbox_of(directory, entry.path())) continue;
+      const std::optional<ProcessMark> sandbox = mark_of(std::stoi(entry.path().filename()));
+      if (sandbox && send_signal(*sandbox, SIGKILL))
+        searches |= wait_until_gone(*sandbox, kKillLimit);
+    }
+  }
+}
+
+void wait_or_kill(const ProcessMark& process) {
+  if (wait_until_gone(process, kDownLimit)) return;
+  send_signal(process, SIGKILL);
+  wait_until_gone(process, kKillLimit);
+}
+
+bool kill_leftovers(const ClusterDirectory& directory) {
+  const std::optional<RunningProcesses> running = directory.processes();
+  if (!running) return false;
+  bool any = false;
+  for (const RunningChild& child : running->children) {
+    any |= send_signal(child.process, SIGKILL);
+  }
+  for (const RunningChild& child : running->children) {
+    if (wait_until_gone(child.process, kKillLimit)) continue;
+    fail(Code::kTimeout,
+         child.name + " (process " + std::to_string(child.process.pid) + ") does not exit.",
+         "See what blocks it with: ps -o stat,wchan " + std::to_string(child.process.pid));
+  }
+  remove_file(directory.processes_file());
+  remove_file(directory.endpoints_file());
+  remove_file(directory.winrm_file());
+  remove_file(directory.strict_file());
+  return any;
+}
+
+void remove_content(const ClusterDirectory& directory, bool keeps_log) {
+  std::vector<fs::path> ours = {directory.cluster_file(),
+                                directory.volume(),
+                                directory.bootstrap_file(),
+                                directory.token_file(),
+                                directory.secret_file(),
+                                directory.certificate_file(),
+                                directory.certificate_key_file(),
+                                directory.endpoints_file(),
+                                directory.processes_file(),
+                                directory.supervisor_log(),
+                                directory.winrm_file(),
+                                directory.winrm_log(),
+                                directory.strict_file(),
+                                directory.coverage_file(),
+                                directory.remote(),
+                                directory.path() / "control.sock",
+                                directory.path() / "failpoints",
+                                lockstep_folder(directory),
+                                directory.path() / node::ActionJournal::kFolder,
+                                directory.path() / incident::kEvidenceFile,
+                                directory.path() / kBreakpointsFolder,
+                                disks_folder(directory),
+                                directory.path() / kLinkFile,
+                                directory.path() / kNamesFile,
+                                directory.initial_state_file(),
+                                directory.reserved_instances_file(),
+                                snapshots_folder(directory),
+                                locks_folder(directory),
+                                directory.backup_file()};
+  for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
+  std::error_code absent;
+  for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), absent)) {
+    const fs::path& path = entry.path();
+    const fs::path original = fs::path(path).replace_extension();
+    // A process that is killed in replace_file() leaves such a file.
+    const bool is_draft =
+        path.extension().string().starts_with(".new-") &&
+        (std::ranges::count(ours, original) != 0 || original == creation_marker(directory));
+    if (is_draft || path.extension() == ".fsobs") ours.push_back(path);
+  }
+  if (keeps_log) std::erase(ours, directory.supervisor_log());
+  for (const fs::path& path : ours) remove_tree(path);
+}
+
+void remove_tree(const fs::path& path) {
+  std::error_code error;
+  fs::remove_all(path, error);
+  if (!error) return;
+  fail(Code::kWriteFault, path.string() + " cannot be removed: " + error.message() + ".",
+       "Remove it yourself.");
+}
+
+}  // namespace failsim::cli
