@@ -56,6 +56,41 @@ TEST_F(AsFixture, TheSameSeedGivesTheSameIdentifiersAndOtherSecrets) {
   EXPECT_NE(new_id(), id);
 }
 
+// The faults end just before and just after the leader declares the interface Failed.
+TEST_F(AsFixture, AHealedInterfaceIsUpAfterAResetAndStaysUp) {
+  object("up --detach --on virtual --seed 1 --networks 2");
+  object("time pause");
+  for (const int length_ms : {12'000, 15'000}) {
+    SCOPED_TRACE(length_ms);
+    object("fault inject isolate node-2 network=2");
+    object("time run " + std::to_string(length_ms) + "ms");
+    object("reset");
+    EXPECT_EQ(array("object list problem"), json::array());
+    const std::uint64_t since = last_event();
+    object("time run 10s");
+    EXPECT_EQ(events(since), std::vector<json::object>());
+  }
+}
+
+TEST_F(AsFixture, AResetLetsAThawedNodeRejoinAndLeavesNoRepair) {
+  object("up --detach --on virtual --realistic --s2d -n 4 --sites 2 --networks 2");
+  object("fault inject freeze node-2");
+  object("time run 40s");
+  EXPECT_EQ(object("reset").at("faults"), 1);
+  EXPECT_EQ(array("object list problem"), json::array());
+}
+
+TEST_F(AsFixture, ASnapshotDoesNotKeepTheFailureOfAHealedInterface) {
+  object("up --detach --on virtual --networks 2");
+  object("fault inject isolate node-2 network=2");
+  object("time run 20s");
+  EXPECT_EQ(array("object list problem").at(0).at("reason"), "interface-failed");
+  ASSERT_EQ(run("fault heal --all").exit, 0);
+  object("snapshot save healed");
+  object("reset --to healed");
+  EXPECT_EQ(array("object list problem"), json::array());
+}
+
 TEST_F(AsFixture, AResetUndoesWhatATestHasDone) {
   up();
   const json::object nothing = {{"faults", 0}, {"nodes", 0}, {"groups", 0}, {"properties", 0}};

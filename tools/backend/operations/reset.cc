@@ -10,6 +10,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/computer_records.h"
 #include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/base/spawn.h"
 
@@ -17,6 +18,7 @@ namespace failsim::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kTaskWait{500};  // Then the next step is tried anyway.
+constexpr std::chrono::seconds kJoinWait{10};        // This exceeds two heartbeat intervals.
 constexpr std::uint64_t kLevelWithReset = 13;
 
 class Resetting {
@@ -70,11 +72,13 @@ class Resetting {
     try {
       start_members();
       if (const auto program = older_program()) return reset_with(*program);
+      // A node rejoins only after it has confirmed the last step, so constant steps keep it out.
+      if (client_.clock().now() < next_step_ && !node_in_progress(client_).empty()) return false;
       if (!reset_database()) return false;
       const std::string in_progress = what_is_in_progress(client_);
-      remaining_ = in_progress + ".";
+      remaining_ = in_progress.empty() ? what_has_not_recovered(client_) : in_progress + ".";
       // A node that has just been started may have been quarantined when it tried to join.
-      return in_progress.empty() && reset_database();
+      return remaining_.empty() && reset_database();
     } catch (const Failure& failure) {
       // The quorum may still be coming back, or the functional level may be about to rise.
       remaining_ = failure.error.message;
@@ -129,11 +133,13 @@ class Resetting {
       if (step.at("task") == 0) break;
       client_.poll("/v1/tasks/" + plain(step.at("task")), kTaskWait);
     }
+    next_step_ = client_.clock().now() + kJoinWait;
     return remaining_.empty();
   }
 
   Client& client_;
   ResetDone done_;
+  ClusterClock::TimePoint next_step_;
   std::set<std::string> nodes_;
   std::string remaining_;  // a sentence for the error after the time limit
 };

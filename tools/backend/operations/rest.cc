@@ -11,31 +11,6 @@
 namespace failsim::cli {
 namespace {
 
-std::string node_in_progress(Client& client) {
-  const RunningProcesses running = client.directory().processes().value_or(RunningProcesses());
-  const json::value nodes = client.get("/v1/nodes");
-  for (const json::value& value : nodes.as_array()) {
-    const json::object& node = value.as_object();
-    const std::optional<std::uint32_t> service =
-        computer_status(running, id_of_member(node)).service;
-    const bool runs = service.has_value();
-    const std::string state = enum_name_in(node, "state");
-    const bool is_up = state == "Up" || state == "Paused";
-    const auto instance = static_cast<std::uint32_t>(number_in(node, "incarnation"));
-    if (!runs && is_up) return text_in(node, "name") + " has exited but is still " + state;
-    if (!runs || is_kept_out(node) || (is_up && instance == service)) continue;
-    // After a restart of only the service, the report would declare the unclustered VMs dead.
-    const bool is_new_process = running.find(node_name(id_of_member(node)))->instance == service;
-    if (state == "Down" && instance != service && is_new_process) {
-      // The leader looks for new processes once per heartbeat interval, and after such a report.
-      client.write("POST", "/v1/evidence",
-                   {{"node", text_in(node, "name")}, {"instance", instance}});
-    }
-    return text_in(node, "name") + " has not joined";
-  }
-  return "";
-}
-
 std::string vm_in_progress(Client& client) {
   const json::value vms = client.get("/v1/objects/vm?select=name,state,guest,owner_node");
   for (const json::value& value : vms.as_array()) {
@@ -71,6 +46,31 @@ std::string task_in_progress(Client& client) {
 }
 
 }  // namespace
+
+std::string node_in_progress(Client& client) {
+  const RunningProcesses running = client.directory().processes().value_or(RunningProcesses());
+  const json::value nodes = client.get("/v1/nodes");
+  for (const json::value& value : nodes.as_array()) {
+    const json::object& node = value.as_object();
+    const std::optional<std::uint32_t> service =
+        computer_status(running, id_of_member(node)).service;
+    const bool runs = service.has_value();
+    const std::string state = enum_name_in(node, "state");
+    const bool is_up = state == "Up" || state == "Paused";
+    const auto instance = static_cast<std::uint32_t>(number_in(node, "incarnation"));
+    if (!runs && is_up) return text_in(node, "name") + " has exited but is still " + state;
+    if (!runs || is_kept_out(node) || (is_up && instance == service)) continue;
+    // After a restart of only the service, the report would declare the unclustered VMs dead.
+    const bool is_new_process = running.find(node_name(id_of_member(node)))->instance == service;
+    if (state == "Down" && instance != service && is_new_process) {
+      // The leader looks for new processes once per heartbeat interval, and after such a report.
+      client.write("POST", "/v1/evidence",
+                   {{"node", text_in(node, "name")}, {"instance", instance}});
+    }
+    return text_in(node, "name") + " has not joined";
+  }
+  return "";
+}
 
 std::string computer_in_progress(Client& client) {
   const RunningProcesses running = client.directory().processes().value_or(RunningProcesses());

@@ -15,6 +15,8 @@ bool can_have_quorum(Client& client);
 std::string what_is_in_progress(Client& client);
 // The same for only the shutdowns and boots of computers.
 std::string computer_in_progress(Client& client);
+// The same for only the nodes that are joining or have exited.
+std::string node_in_progress(Client& client);
 // The same, but waits for rest until the client's time limit expires.
 std::string wait_for_rest(Client& client);
 

@@ -11,6 +11,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/snapshot_manifest.h"
@@ -92,6 +93,17 @@ void require_rest(Client& client, const std::string& consequence) {
        "See: failsim status");
 }
 
+// Otherwise, every reset to the snapshot would bring the failed interface back.
+void require_recovered_networks(Client& client) {
+  std::string remaining;
+  const auto has_recovered = [&] {
+    remaining = network_not_recovered(client);
+    return remaining.empty();
+  };
+  if (poll_until_true(client, client.limit(), has_recovered)) return;
+  fail(Code::kTimeout, "The snapshot was not saved. " + remaining, "See: failsim status");
+}
+
 RunningProcesses require_running_without_recording(const Client& client) {
   const std::optional<RunningProcesses> running = client.directory().supervised();
   if (!running) {
@@ -139,6 +151,7 @@ json::object save_snapshot(Client& client, const std::string& name) {
   require_no_faults(client);
   // This read fails at once without quorum.
   const bool has_marks = cluster_setting(client, "ClusterFunctionalLevel") >= kLevelWithMarks;
+  require_recovered_networks(client);
   require_rest(client, "The snapshot was not saved");
   json::object manifest = {{"time", node::rfc3339_utc(client.clock().wall_time().count())}};
   for (const char* type : {"node", "vm", "role"}) manifest[type] = states_of(client, type);
