@@ -39,6 +39,7 @@ class Preparation {
   bool rewrite_descriptions();
   bool add_witness();
   bool elect_leader();
+  bool finish_repairs();
   bool wait_for_votes();
   bool create(const Vm& vm);
   bool configure(const Vm& vm);
@@ -114,10 +115,21 @@ bool Preparation::elect_leader() {
     backend_.machines().thaw(leading);
     // Its missed heartbeats may still cause the node to be marked Down.
     wait_([] { return false; }, 2 * cluster_.state()->detection_time());
-    if (!wait_for_nodes()) return false;
+    if (!wait_for_nodes() || !finish_repairs()) return false;
   }
   return cluster_.leader() == wanted ||
          fail("trigger", scenario_.topology.leader + " did not become the leader.");
+}
+
+// A freeze degrades the volumes of Storage Spaces Direct, but the scenario starts with healthy
+// ones.
+bool Preparation::finish_repairs() {
+  if (cluster_.state()->cluster_dword("S2DEnabled") == 0) return true;
+  const auto set_repair_time = [this](std::uint32_t seconds) {
+    return perform({"property set", {"cluster", "S2DRepairTime", std::to_string(seconds)}, {}}, {});
+  };
+  const std::uint32_t configured = cluster_.state()->cluster_dword("S2DRepairTime");
+  return set_repair_time(0) && set_repair_time(configured);
 }
 
 pb::Reply Preparation::reply_to(const std::function<void(const Backend::Done&)>& start) {
