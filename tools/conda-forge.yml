@@ -37,7 +37,10 @@ dependencies:
   - gtest=1.16.0
   - gmock=1.16.0
   - curl=8.23.0
+  - jq=1.8.2
+  - jsonschema=4.26.0
   - nodejs=26.10.0
   - python=3.13.16
   - pytest=9.1.1
   - pytest-timeout=2.4.0
+  - pytest-xdist=3.8.0

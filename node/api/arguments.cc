@@ -114,7 +114,7 @@ Arguments Arguments::of_query(const std::map<std::string, std::string>& query) {
 Arguments Arguments::of_body(const std::string& body) {
   Arguments arguments;
   if (body.empty()) return arguments;
-  boost::json::error_code failure;
+  boost::system::error_code failure;
   boost::json::value value = boost::json::parse(body, failure);
   if (failure || !value.is_object()) {
     arguments.refuse("The body of the request is not a JSON object" +

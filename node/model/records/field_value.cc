@@ -69,7 +69,7 @@ Result<json::value> converted_item(const Field& field, const json::value& value)
   if (value.is_structured() || value.is_null()) return checked_item(field, value);
   const std::string text = plain_text(value);
   if (field.type.kind == Kind::kText) return checked_item(field, json::value(text));
-  json::error_code error;
+  boost::system::error_code error;
   const json::value parsed = json::parse(folded(text), error);
   return checked_item(field, error ? value : parsed);
 }

@@ -78,7 +78,7 @@ std::optional<Change> parse_host_object(std::string_view rest) {
   const std::string_view kind = take_part(rest, '/');
   std::optional<Change> change = host_object_named(kind, unescaped(take_part(rest, '/')));
   const std::string_view name = take_part(rest, '=');
-  json::error_code error;
+  boost::system::error_code error;
   const json::value value = json::parse(unescaped(rest), error);
   if (!change || error) return std::nullopt;
   if (name == change->type->key.name) return change;

@@ -172,7 +172,7 @@ std::string RecordSet::encode_all() const {
 }
 
 bool RecordSet::replay(std::string_view entry) {
-  json::error_code error;
+  boost::system::error_code error;
   const json::value parsed = json::parse(entry, error);
   if (error || !has_member(parsed, "revision", json::kind::int64) ||
       !has_member(parsed, "rows", json::kind::array) ||
