@@ -14,7 +14,8 @@ endforeach()
 
 set(CMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES "${conda_prefix}/include")
 # Before glibc 2.34, threads, dlopen, timers and pseudo-terminals had libraries of their own.
-set(CMAKE_CXX_STANDARD_LIBRARIES_INIT "-Wl,--as-needed -lpthread -ldl -lrt -lutil")
+# The iconv.h of conda-forge hides that of glibc.
+set(CMAKE_CXX_STANDARD_LIBRARIES_INIT "-Wl,--as-needed -lpthread -ldl -lrt -lutil -liconv")
 foreach(kind EXE MODULE)
   set(CMAKE_${kind}_LINKER_FLAGS_INIT "\"-L${conda_prefix}/lib\" \"-Wl,-rpath,${conda_prefix}/lib\"")
 endforeach()

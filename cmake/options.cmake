@@ -52,9 +52,9 @@ if(LLD)
 endif()
 
 # Clang spends much of its time allocating. It is faster with the allocator that the programs use, and with huge pages.
-find_library(FAILSIM_ALLOCATOR NAMES mimalloc jemalloc REQUIRED)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${FAILSIM_ALLOCATOR} MIMALLOC_LARGE_OS_PAGES=1)
+find_library(MIMALLOC mimalloc)
+if(MIMALLOC AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${MIMALLOC} MIMALLOC_LARGE_OS_PAGES=1)
 endif()
 
 find_program(CCACHE ccache)
@@ -81,7 +81,7 @@ find_library(UTF8PROC utf8proc REQUIRED)
 # What the programs allocate with: a third more writes a second than with the C library's. A sanitizer
 # brings its own.
 add_library(allocator INTERFACE)
-if(NOT SANITIZE)
-  target_link_libraries(allocator INTERFACE ${FAILSIM_ALLOCATOR})
+if(MIMALLOC AND NOT SANITIZE)
+  target_link_libraries(allocator INTERFACE ${MIMALLOC})
 endif()
 include(GoogleTest)

@@ -17,19 +17,20 @@ dependencies:
   - ccache=4.14
   - patchelf=0.19.2  # makes the archive relocatable
 
-  # The libraries; tools/packages.txt says what each is for.
+  # The libraries; tools/packages.txt says what each is for. This build uses glibc's allocator: conda-forge's mimalloc
+  # does not replace malloc, and its jemalloc lacks the aligned_alloc that Asio calls.
   - libprotobuf=3.21.12
-  - rocksdb=9.10.0=*_default
+  - rocksdb=9.10.0=*_default  # without jemalloc
   - zlib=1.3.2  # RocksDB's CMake file looks for its headers
   - libboost-devel=1.88.0
   - isa-l=2.32.1
-  - libjemalloc=5.3.1  # conda-forge's mimalloc does not replace malloc
   - zstd=1.5.7
   - openssl=3.6.5
   - libutf8proc=2.11.3
   - cli11=2.4.2
   - yaml-cpp=0.8.0
   - expat=2.8.5
+  - libiconv=1.18
   - krb5=1.22.2
   - bubblewrap=0.11.1
 
