@@ -144,7 +144,7 @@ TEST_F(Faults, ASourceThatFreezesLosesItsVmToAnotherNode) {
 }
 
 TEST_F(Faults, AFaultThatIsHealedWhileItsNodeIsFrozenEndsThereToo) {
-  const std::string slow = inject("disk-slow all --for 10m");
+  const std::string slow = inject("disk-slow all min=1ms --for 10m");
   const std::string frozen = inject("freeze node-2 --for 10m");
   heal(slow);
   heal(frozen);

@@ -1,6 +1,7 @@
 // What older programs have stored opens whole. stores/format-N.tar.gz is the directory of a cluster
 // that a program of that format made: three nodes; db was migrated and saved, web runs, another is
 // off. In format 9, the VM that is off has the hardware that the cmdlets stored as JSON.
+// Format 13 was written by the build from conda-forge, whose RocksDB is newer than Debian 12's.
 #include "cluster/state/functional_level.h"
 #include "tests/e2e/running_cluster.h"
 
@@ -51,7 +52,7 @@ TEST_P(OldStores, OpenWholeAndGoOn) {
   EXPECT_EQ(array("vm list").size(), 2u);
 }
 
-INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Range<int>(1, kProgramLevel),
+INSTANTIATE_TEST_SUITE_P(Formats, OldStores, testing::Range<int>(1, kProgramLevel + 1),
                          testing::PrintToStringParamName());
 
 }  // namespace
