@@ -11,6 +11,8 @@ namespace failsim::node {
 namespace {
 
 constexpr Duration kReportEvery = 100 * kMillisecond;
+// A fast migration that fails before the first timed report must not seem to have sent nothing.
+constexpr std::uint32_t kReportEveryPercent = 10;
 
 }  // namespace
 
@@ -106,7 +108,10 @@ void SourceReports::round_ended(std::uint64_t dirty_bytes) {
 
 void SourceReports::note_sent() {
   bytes_remaining_.store(bytes_left_.load());
-  if (boottime_now() >= said_at_ + kReportEvery) say_again();
+  const bool has_progressed = rounds_ended_.load() == 0 &&
+                              percent_sent(link_.bytes_sent.load(), bytes_remaining_.load()) >=
+                                  percent_.load() + kReportEveryPercent;
+  if (has_progressed || boottime_now() >= said_at_ + kReportEvery) say_again();
 }
 
 }  // namespace failsim::node
