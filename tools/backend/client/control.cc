@@ -82,11 +82,10 @@ int listen_in(const fs::path& directory, const char* name, int type) {
   const int listener = ::socket(AF_UNIX, type | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
   const sockaddr_un address = handle.address(name);
   if (listener < 0 || ::bind(listener, generic(address), sizeof address) != 0 ||
-      ::listen(listener, SOMAXCONN) != 0) {
+      ::fchmodat(handle.get(), name, 0600, 0) != 0 || ::listen(listener, SOMAXCONN) != 0) {
     fail_errno("Opening the socket " + (directory / name).string() + " failed",
                "Choose another directory with --dir.");
   }
-  ::fchmodat(handle.get(), name, 0600, 0);
   return listener;
 }
 
