@@ -10,8 +10,6 @@ make_relocatable() {
     if [[ $file != *.so && $(head -c 4 "$file") == $'\177ELF' ]]; then _bundle_dependencies "$prefix" "$file"; fi
   done
   patchelf --remove-rpath "$prefix"/libexec/failsim/*.so
-  # The system's NTLM plugin loads MD4 and RC4 from this module of our OpenSSL.
-  _bundle "$prefix" ossl-modules/legacy.so
   # These are compiled into the programs.
   for package in cli11 libboost-headers; do _copy_licences "$prefix" "${toolchain:?}/conda-meta/$package"-[0-9]*.json; done
   # The unit names /usr/bin/failsim.

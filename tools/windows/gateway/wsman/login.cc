@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cstdlib>
-#include <filesystem>
 
-#include <dlfcn.h>
 #include <gssapi/gssapi.h>
 #include <openssl/crypto.h>
 #include <sys/mman.h>
@@ -133,12 +131,6 @@ void prepare_ntlm(const std::string& computer) {
   const std::string file = "/proc/self/fd/" + std::to_string(ntlm_user_file().get());
   ::setenv("NTLM_USER_FILE", file.c_str(), 1);
   ::setenv("NETBIOS_COMPUTER_NAME", computer.c_str(), 1);
-  // The plugin takes MD4 and RC4 from a module of OpenSSL. The archive brings its own OpenSSL,
-  // which does not know where it was unpacked.
-  if (Dl_info openssl; ::dladdr(OpenSSL_version(OPENSSL_VERSION), &openssl) != 0) {
-    const auto modules = std::filesystem::path(openssl.dli_fname).replace_filename("ossl-modules");
-    if (std::filesystem::exists(modules)) ::setenv("OPENSSL_MODULES", modules.c_str(), 0);
-  }
 }
 
 std::optional<NtlmName> claimed_name(std::string_view token) {
