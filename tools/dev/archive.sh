@@ -7,8 +7,10 @@ make_relocatable() {
   local prefix=$1 file package
   for file in "$prefix"/bin/* "$prefix"/libexec/failsim/*; do
     # The libraries among these are preloaded into the user's programs, and must bring no other library into them.
-    if [[ $file != *.so && $(head -c 4 "$file") == $'\177ELF' ]]; then _bundle_dependencies "$prefix" "$file"; fi
+    if [[ $file != *.so ]]; then _bundle_dependencies "$prefix" "$file"; fi
   done
+  # Removing a run path leaves its text in the file, but replacing it does not.
+  patchelf --set-rpath / "$prefix"/libexec/failsim/*.so
   patchelf --remove-rpath "$prefix"/libexec/failsim/*.so
   # These are compiled into the programs.
   for package in cli11 libboost-headers; do _copy_licences "$prefix" "${toolchain:?}/conda-meta/$package"-[0-9]*.json; done
