@@ -11,6 +11,9 @@ add_test(NAME Lint.TestNamesAreStable COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_n
 set_tests_properties(Lint.TestNamesAreStable Lint.PureCodeIsPureAndLayersPointDown Lint.FindsWhatItIsFor
   Lint.TheProductMakesNoPlantedMistake PROPERTIES LABELS unit)
 
+add_test(NAME Setup.UsesCondaForgeWithoutApt COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/setup_test.sh)
+set_tests_properties(Setup.UsesCondaForgeWithoutApt PROPERTIES LABELS unit)
+
 add_test(NAME Version.TagProjectAndChangelogAgree COMMAND ${PROJECT_SOURCE_DIR}/tools/dev/version)
 add_test(NAME Version.AptOrdersCommitsAndReleases COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/version_test.sh)
 set_tests_properties(Version.TagProjectAndChangelogAgree Version.AptOrdersCommitsAndReleases PROPERTIES

@@ -71,7 +71,7 @@ build() {
   if (($# > 0)); then targets=(--target "$@"); fi
   export CCACHE_BASEDIR=${CCACHE_BASEDIR:-$root} CCACHE_NOHASHDIR=${CCACHE_NOHASHDIR:-1}
   # When the compiler changes, CMake discards the whole cache, including what the preset has just set.
-  if ! grep -qs '^CMAKE_CXX_COMPILER:.*clang' "$cache" ||
+  if ! grep -qs '^CMAKE_CXX_COMPILER:.*clang' "$cache" || [[ -n $toolchain_file && ${toolchain:?}/installed -nt $cache ]] ||
     [[ $(sed -n 's/^CMAKE_TOOLCHAIN_FILE:[A-Z]*=//p' "$cache") != "$toolchain_file" ]]; then
     arguments+=(--fresh ${toolchain_file:+--toolchain "$toolchain_file"})
   fi

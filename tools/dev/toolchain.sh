@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 
 toolchain=${root:?}/build/toolchain
+conda_target=$(uname -m)-conda-linux-gnu
 
 # Succeeds if FAILSIM_TOOLCHAIN asks for conda-forge, or if tools/setup has chosen it for this clone.
 uses_conda_forge() {
@@ -41,6 +42,8 @@ install_conda_forge() {
   echo "$packages" >"$list"
   quietly setup-conda-forge "$micromamba" create --yes --root-prefix "$root/build/conda/cache" --prefix "$toolchain" \
     --override-channels --channel conda-forge --file "$list"
+  # Clang splits its configuration at spaces, which the path of the clone may contain.
+  echo "--sysroot=<CFGDIR>/../$conda_target/sysroot" >"$toolchain/bin/$conda_target.cfg"
   # conda-forge has no NTLM plugin, so its GSSAPI library uses the system's.
   mkdir -p "$toolchain/etc"
   ln -s /etc/gss "$toolchain/etc/gss"
@@ -50,5 +53,5 @@ install_conda_forge() {
 # Makes the rest of the script, and the tests that it runs, use what tools/setup has installed.
 activate_toolchain() {
   uses_conda_forge || return 0
-  PATH=$toolchain/bin:$toolchain/$(uname -m)-conda-linux-gnu/bin:$PATH
+  PATH=$toolchain/bin:$toolchain/$conda_target/bin:$PATH
 }
