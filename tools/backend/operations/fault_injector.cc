@@ -25,8 +25,6 @@ using fault::Members;
 constexpr std::chrono::milliseconds kNodeLimit{5'000};
 // Between the end of the connections of a process that was killed and its own.
 constexpr std::chrono::milliseconds kHealLimit{1'000};
-// For a request whose answer is not needed.
-constexpr std::chrono::milliseconds kSendLimit{250};
 
 // The cluster as its interface shows it this moment.
 class Seen final : public fault::Surroundings {
@@ -467,16 +465,8 @@ json::array FaultInjector::heal(std::optional<std::uint64_t> id) {
       if (!is_over) throw;
     }
   }
-  if (!id) return healed;
-  // A frozen node cannot list its faults, but it finds the request in its socket when it continues.
-  std::string exception;
-  for (const NodeId node : client_.directory().members()) {
-    if (is_virtual() || !stands_still(node)) continue;
-    client_.ask(node, "DELETE", "/v1/faults/" + std::to_string(*id) + "?local=true", "", kSendLimit);
-    exception = ", except perhaps on a frozen node, where it ends when the node continues";
-  }
-  if (healed.empty()) {
-    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is active" + exception + ".",
+  if (id && healed.empty()) {
+    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is active.",
          "List active faults: failsim fault list");
   }
   return healed;
