@@ -11,7 +11,8 @@ BeforeAll {
     function Use-Cluster([scriptblock] $Test, [string[]] $UpOptions = @()) {
         $clusterDirectory = Join-Path $TestDrive (New-Guid)
         $readyFile = "$clusterDirectory.json"
-        Invoke-Failsim up --detach --on ($env:FAILSIM_ON ? $env:FAILSIM_ON : 'processes') --exit-with $PID --ready-file $readyFile @UpOptions
+        $backend = $env:FAILSIM_ON ? $env:FAILSIM_ON : 'processes'
+        Invoke-Failsim up --detach --on $backend --exit-with $PID --ready-file $readyFile @UpOptions
         $previousCluster, $env:FAILSIM_CLUSTER = $env:FAILSIM_CLUSTER, $clusterDirectory
         try { & $Test }
         catch {
@@ -31,7 +32,8 @@ BeforeAll {
     function Invoke-Control([string] $Method, [string] $Path, [hashtable] $Body) {
         $ready = Get-Content -LiteralPath $readyFile -Raw | ConvertFrom-Json
         $content = $Body ? @{ Body = ConvertTo-Json $Body; ContentType = 'application/json' } : @{}
-        Invoke-RestMethod "$($ready.url)$Path" -Method $Method -Headers @{ Authorization = "Bearer $($ready.token)" } -NoProxy @content
+        $headers = @{ Authorization = "Bearer $($ready.token)" }
+        Invoke-RestMethod "$($ready.url)$Path" -Method $Method -Headers $headers -NoProxy @content
     }
 
     # Fails the test unless the condition is met within the timeout, in the cluster's time.
