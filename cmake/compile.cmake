@@ -60,6 +60,9 @@ function(failsim_configure_compilation)
   endif()
   # GCC takes what a joined file includes for headers, and warns of anonymous namespaces in them.
   target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  # GCC guesses the targets of virtual calls from the classes in the precompiled header. A library would then refer to
+  # code of another library that it does not link.
+  target_compile_options(project_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-fno-devirtualize-speculatively>)
 
   # A target has the flags of its precompiled header.
   set(cold_pch_flags "$<$<NOT:$<CONFIG:None,Debug>>:SHELL:${FAILSIM_FORTIFY}>")
