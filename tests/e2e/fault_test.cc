@@ -143,6 +143,14 @@ TEST_F(Faults, ASourceThatFreezesLosesItsVmToAnotherNode) {
   wait_for_node("node-1", "Up");
 }
 
+TEST_F(Faults, AFaultThatIsHealedWhileItsNodeIsFrozenEndsThereToo) {
+  const std::string slow = inject("disk-slow all min=1ms --for 10m");
+  const std::string frozen = inject("freeze node-2 --for 10m");
+  heal(slow);
+  heal(frozen);
+  EXPECT_TRUE(poll_until_true([&] { return array("fault list").empty(); }));
+}
+
 TEST_F(Faults, AGuestWaitsForAStalledVolume) {
   create("web", "node-2");
   wait_for_counter_above("web", 2);

@@ -46,6 +46,7 @@ add_library(launcher STATIC
   processes/network_namespace.cc
   processes/node_disks.cc
   processes/packet_rules.cc
+  processes/pending_heals.cc
   processes/process_computers.cc
   processes/process_faults.cc
   processes/processes_backend.cc

@@ -466,7 +466,11 @@ json::array FaultInjector::heal(std::optional<std::uint64_t> id) {
     }
   }
   if (id && healed.empty()) {
-    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is active.",
+    const auto is_frozen = std::bind_front(&FaultInjector::stands_still, this);
+    const bool may_be_hidden = !is_virtual() && std::ranges::any_of(client_.directory().members(), is_frozen);
+    fail(Code::kNotFound,
+         "No fault " + std::to_string(*id) + " is active" +
+             (may_be_hidden ? ", except perhaps on a frozen node, where it ends when the node continues." : "."),
          "List active faults: failsim fault list");
   }
   return healed;

@@ -9,7 +9,7 @@ namespace failsim::cli {
 FaultCommands::FaultCommands(const ClusterDirectory& directory,
                              const ClusterDescription& description, const node::Secret& secret,
                              ProcessFaults::Outside outside)
-    : teller_(directory, description, secret) {
+    : teller_(directory, description, secret), pending_heals_(directory, description, secret) {
   Result<std::unique_ptr<FailpointBoard>> board = FailpointBoard::create(directory.path().string());
   if (!board) fail(board.error());
   board_ = board.take();
@@ -30,7 +30,9 @@ json::object FaultCommands::obey(const std::string& verb, const json::object& co
   }
   if (verb == "fault-list") return {{"faults", faults_->list()}};
   if (verb == "fault-heal") {
-    return {{"faults", faults_->heal(id == 0 ? std::nullopt : std::optional(id))}};
+    json::array healed = faults_->heal(id == 0 ? std::nullopt : std::optional(id));
+    if (id != 0) pending_heals_.heal_on_frozen_nodes(id);
+    return {{"faults", std::move(healed)}};
   }
   return faults_->inject(id, text_in(command, "order"), text_in(command, "by"));
 }

@@ -13,6 +13,7 @@
 #include "storage/failpoint_board.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/processes/fault_teller.h"
+#include "tools/backend/processes/pending_heals.h"
 #include "tools/backend/processes/process_faults.h"
 #include "tools/base/json.h"
 
@@ -36,6 +37,7 @@ class FaultCommands {
 
  private:
   FaultTeller teller_;
+  PendingHeals pending_heals_;
   std::unique_ptr<FailpointBoard> board_;
   std::optional<ProcessFaults> faults_;  // always there once constructed
 };
