@@ -10,7 +10,7 @@ steps:
   - expect: vm(web).owner == node-2 and vm(web).state == Saved
     within: 10s
   - do: vm start web
-  - expect: vm(web).executes_on == node-2
+  - expect: vm(web).executes_on == node-2 and vm(web).state == Running
     within: 10s
   - do: vm turn-off web
   - expect: vm(web).state == TurnedOff
