@@ -8,8 +8,13 @@
 namespace failsim::bench {
 namespace {
 
+// The benchmarks run in this order. The simulations come first, because they measure the memory of
+// forked children, which would include whatever an earlier benchmark has allocated.
 std::vector<Bench> all_benches() {
   return {
+      {"virtual", "simulated seconds per real second", Chosen::kUsually, bench_virtual},
+      {"virtual-large", "a simulation of 1,000 nodes and 100,000 VMs", Chosen::kByName,
+       bench_large_virtual},
       {"migration", "the throughput of a live migration, beside a baseline copier and QEMU",
        Chosen::kUsually, bench_migration},
       {"downtime", "the downtime and the bytes sent when a busy VM migrates", Chosen::kUsually,
@@ -20,7 +25,6 @@ std::vector<Bench> all_benches() {
        bench_writes},
       {"incidents", "the cost of `explain incident` by the number of events", Chosen::kUsually,
        bench_incidents},
-      {"virtual", "simulated seconds per real second", Chosen::kUsually, bench_virtual},
       {"startup", "the start time and memory of 3 and 64 node processes", Chosen::kUsually,
        bench_startup},
       {"import", "`up --import` with up to 8,000 VMs, beside as many empty nodes", Chosen::kByAll,
@@ -39,8 +43,6 @@ std::vector<Bench> all_benches() {
        Chosen::kByAll, bench_large_dashboard},
       {"dashboard", "the page under load for --count minutes, and 500 readers of the stream",
        Chosen::kByName, bench_dashboard},
-      {"virtual-large", "a simulation of 1,000 nodes and 100,000 VMs", Chosen::kByName,
-       bench_large_virtual},
       {"search", "the processor time of scenarios and seeds, beside the release 990375aa",
        Chosen::kByName, bench_search},
       {"soak", "random faults during migrations for --count minutes (tools/soak)", Chosen::kByName,
