@@ -184,7 +184,7 @@ double measure_speedup(int nodes, int vms, const std::vector<std::string>& optio
   report.add(size, "script_cases_not_run", result->at("not_run").to_number<double>(), "cases");
   report.add(size, "script_real_time_per_run", costs, "s");
   report.add(size, "script_real_time", real, "s");
-  report.add(size, "script_simulated_over_real", simulated / real, "x");
+  report.add(size, "script_simulated_over_real", simulated / real, "times");
   return simulated / real;
 }
 
