@@ -2,7 +2,8 @@
 $ErrorActionPreference = 'Stop'
 
 function Assert-Duration([double] $Seconds, [scriptblock] $Wait, [double] $Tolerance = 0) {
-    $watch, $ticks, $date = [Diagnostics.Stopwatch]::StartNew(), [Environment]::TickCount64, (Get-Date)
+    # Get-Date comes first, because PowerShell sleeps in its first search for a command if it has no module cache yet.
+    $date, $watch, $ticks = (Get-Date), [Diagnostics.Stopwatch]::StartNew(), [Environment]::TickCount64
     $null = & $Wait
     $seen = $watch.ElapsedMilliseconds, ([Environment]::TickCount64 - $ticks),
         ([datetime]::Now - $date).TotalMilliseconds
