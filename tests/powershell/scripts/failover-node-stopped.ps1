@@ -1,5 +1,6 @@
 # A role outlives its node, and the event log tells of it.
-$begun = Get-Date
+# The cluster's clock may be ahead of this computer's, so the start time comes from the newest event.
+$begun = (Get-WinEvent -MaxEvents 1).TimeCreated
 (Stop-ClusterNode node-2).State.ToString()
 $shop = Get-ClusterGroup shop
 # The drain ends when the role has left the node, and its resources may still be coming online.
