@@ -61,3 +61,6 @@ foreach(part planted lint model cluster skips storage node scenarios tools tools
   endif()
   add_subdirectory(${part})
 endforeach()
+
+# The scripts among the unit tests need these.
+add_dependencies(unit_tests failsim failsim-node openapi_file skipping_sample)

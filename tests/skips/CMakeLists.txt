@@ -1,7 +1,6 @@
 # This program skips on purpose, so only self_test.py runs it.
 add_executable(skipping_sample sample.cc)
 target_link_libraries(skipping_sample PRIVATE project_options GTest::gtest GTest::gtest_main)
-add_dependencies(unit_tests skipping_sample)
 
 add_test(NAME Skips.AreCountedNamedAndJudged
   COMMAND ${run_or_skip} python3 ${CMAKE_CURRENT_SOURCE_DIR}/self_test.py $<TARGET_FILE:skipping_sample>)
