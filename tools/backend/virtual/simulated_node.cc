@@ -217,8 +217,8 @@ void SimulatedNode::call_after_real_time(Duration delay, std::function<void()> c
   node::call_after(host_.io(), delay, in_process(std::move(call)));
 }
 
-void SimulatedNode::finish_operation(const std::function<void()>& then) {
-  call_after(0, [this, then] {
+void SimulatedNode::finish_operation(std::function<void()> then) {
+  call_after(0, [this, then = std::move(then)] {
     --operations_;
     clock_.notify();
     then();

@@ -104,7 +104,7 @@ class SimulatedNode final : private node::NodeService {
   void serve_api(const node::HttpRequest& request, node::Respond respond);
   // Returns a function that waits while the node is frozen, and does nothing once it has ended.
   std::function<void()> in_process(std::function<void()> call);
-  void finish_operation(const std::function<void()>& then);
+  void finish_operation(std::function<void()> then);
   Live report_on(const std::string& vm, NodeId target) const;
   void watch_quorum();
   void follow_service();
