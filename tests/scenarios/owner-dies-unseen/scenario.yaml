@@ -1,13 +1,14 @@
 failsim: 1
 nodes: 3
 leader: node-3
+settings: {SameSubnetDelay: 250, SameSubnetThreshold: 12}  # The lease must outlast a hold that ends late.
 vms:
   web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
   - fault: kill node-1 evidence=silent for=20s
   - hold: node(node-1).state == Up
-    for: 400ms
+    for: 1s
   - expect: node(node-1).state == Down
-    within: 3s
+    within: 5s
   - expect: vm(web).executes_on in [node-2, node-3] and vm(web).boot == 2
     within: 5s

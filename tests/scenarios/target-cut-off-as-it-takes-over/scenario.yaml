@@ -1,6 +1,7 @@
 failsim: 1
 nodes: 3
 leader: node-3
+settings: {SameSubnetDelay: 250, SameSubnetThreshold: 12}  # The lease must outlast a hold that ends late.
 vms:
   web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
@@ -10,7 +11,7 @@ steps:
     do: node pause node-2 --drain
   - when: vm(web).owner == node-2
     hold: vm(web).owner == node-2
-    for: 500ms
+    for: 1s
   - expect: vm(web).executes_on in [node-1, node-3] and vm(web).boot == 2
     within: 10s
   - expect: node(node-2).state == Paused
