@@ -126,7 +126,9 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   decide_pauses(decision);
   vm_bound_.decide(decision);
   role_bound_.decide(decision);
-  next_look_ = std::min(next_look_, decision.next_look());
+  // The heartbeat interval may have become shorter since the last tick.
+  next_look_ =
+      std::min({next_look_, decision.next_look(), view.now + view.state.heartbeat_interval()});
   // A cold start depends on heartbeats, and lowering the lease bound has no deadline of its own.
   is_idle_ = decision.proposed() == 0 && cold_start_.formation() == nullptr &&
              !vm_bound_.is_waiting() && !role_bound_.is_waiting();

@@ -49,7 +49,9 @@ class Decision {
  public:
   // `on_their_way`: the keys of what was proposed and is not applied yet.
   Decision(const LeaderView& view, const std::map<std::string, Index>& on_their_way)
-      : view_(view), on_their_way_(on_their_way), detection_time_(view.state.detection_time()) {}
+      : view_(view),
+        on_their_way_(on_their_way),
+        detection_time_(view.detector.detection_time(view.now)) {}
 
   const LeaderView& view() const { return view_; }
   const ClusterState& state() const { return view_.state; }

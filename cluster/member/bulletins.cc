@@ -16,14 +16,19 @@ constexpr std::size_t kNodesThatShareRounds = 8;
 
 }  // namespace
 
+// After the detection time was raised, the lease that has to be renewed is still a short one.
 Duration Bulletins::lease_interval() const {
-  return std::min(beat_interval(), parts_.replica.state().detection_time() / 4);
+  const Duration length =
+      std::min(parts_.replica.state().detection_time(), parts_.lease.granted_length());
+  return std::min(beat_interval(), length / 4);
 }
 
 Time Bulletins::next_deadline(Time now) const {
   const Time request = lease_due_ ? now : parts_.lease.last_asked() + lease_interval();
   const Time report = parts_.local.has_news() ? now : next_report_;
-  return std::min({next_near_beat_, next_far_beat_, report, request});
+  const TimeByDistance& intervals = parts_.replica.state().heartbeat_intervals();
+  return std::min({near_beats_.due(intervals.within_site), far_beats_.due(intervals.across_sites),
+                   report, request});
 }
 
 pb::PeerMessage::Heartbeat Bulletins::beat(Time now) const {
@@ -54,11 +59,11 @@ pb::PeerMessage Bulletins::last_beat(NodeId peer, Time now) const {
 std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
   const TimeByDistance& intervals = parts_.replica.state().heartbeat_intervals();
   const Layout& layout = intervals.layout;
-  const bool is_near_due = now >= next_near_beat_;
-  const bool is_far_due = now >= next_far_beat_;
+  const bool is_near_due = now >= near_beats_.due(intervals.within_site);
+  const bool is_far_due = now >= far_beats_.due(intervals.across_sites);
   if (!is_near_due && !is_far_due) return {};
-  if (is_near_due) next_near_beat_ = now + intervals.within_site;
-  if (is_far_due) next_far_beat_ = now + intervals.across_sites;
+  if (is_near_due) near_beats_ = {.last = now, .next = now + intervals.within_site};
+  if (is_far_due) far_beats_ = {.last = now, .next = now + intervals.across_sites};
   ++beat_;
   pb::PeerMessage::Heartbeat said = beat(now);
   std::vector<pb::PeerMessage> beats;
@@ -87,8 +92,9 @@ std::optional<pb::PeerMessage> Bulletins::lease_request(Time now) {
   if (!lease_due_ && !is_urgent && now < lease.last_asked() + lease_interval()) {
     return std::nullopt;
   }
-  const bool only_renews =
-      !std::exchange(lease_due_, false) && lease.in_force(now) && !parts_.local.wants_lease();
+  const bool only_renews = !std::exchange(lease_due_, false) && lease.in_force(now) &&
+                           !parts_.local.wants_lease() &&
+                           lease.granted_length() >= parts_.replica.state().detection_time();
   const std::uint64_t nonce = lease.ask(now);
   if (parts_.log.leader() == kNoNode) return std::nullopt;
   pb::PeerMessage message = parts_.peers.envelope(parts_.log.leader());

@@ -5,6 +5,7 @@
 // interval, a report until the state has moved on.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -38,10 +39,10 @@ class Bulletins {
   };
 
   Bulletins(const Parts& parts, Pace pace, Time now)
-      : parts_(parts), pace_(pace), next_near_beat_(now), next_far_beat_(now) {}
+      : parts_(parts), pace_(pace), near_beats_{now, now}, far_beats_{now, now} {}
 
   // ---- something is to be said before its time ----
-  void beat_soon() { next_near_beat_ = 0; }
+  void beat_soon() { near_beats_.next = 0; }
   void ask_soon() { lease_due_ = true; }
   void report_soon() { next_report_ = 0; }
 
@@ -55,6 +56,15 @@ class Bulletins {
   Time next_deadline(Time now) const;
 
  private:
+  struct Schedule {
+    Time last = 0;
+    Time next = 0;
+
+    // A shorter interval applies to the heartbeat that is already scheduled. A longer one does not,
+    // because the receivers may not know of it yet.
+    Time due(Duration interval) const { return std::min(next, last + interval); }
+  };
+
   pb::PeerMessage::Heartbeat beat(Time now) const;
   Duration beat_interval() const { return parts_.replica.state().heartbeat_interval(); }
   Duration lease_interval() const;
@@ -62,8 +72,8 @@ class Bulletins {
   const Parts parts_;
   const Pace pace_;
   std::uint64_t beat_ = 0;
-  Time next_near_beat_;  // to those of this site
-  Time next_far_beat_;
+  Schedule near_beats_;  // These go to the members of this site.
+  Schedule far_beats_;
   Time next_report_ = kNever;
   bool lease_due_ = true;
 };

@@ -157,7 +157,7 @@ pb::PeerMessage Leadership::not_leader(const ReadAsked& asked) const {
 
 LeaderView Leadership::view_at(Time now, bool leased) const {
   const auto contact = [this, now](NodeId member) {
-    return log_.contact(member, now, replica_.state().detection_time());
+    return log_.contact(member, now, detector_.detection_time(now));
   };
   return {replica_.state(),
           detector_,
@@ -195,7 +195,7 @@ void Leadership::hand_over(Time now, raft::Output& out) {
   if (better == 0 || now < hands_over_from_) return;
   const auto is_wanted = [&](NodeId node) {
     return (better & bit_of(node)) != 0 &&
-           log_.contact(node, now, replica_.state().detection_time()) == raft::Contact::kCaughtUp;
+           log_.contact(node, now, detector_.detection_time(now)) == raft::Contact::kCaughtUp;
   };
   if (log_.hand_over(now, is_wanted, out)) hands_over_from_ = now + kBetweenAttempts;
 }

@@ -370,11 +370,13 @@ void Member::Service::apply_committed() {
   const auto members = [this] {
     return std::pair(state().nodes().size(), state().cluster().seated_witness());
   };
+  const TimeByDistance detection_times = state().detection_times();
   for (const EntryPtr& entry : committed) {
     const auto former = members();
     apply_entry(entry);
     if (members() != former) detector_.know(peers_.others(), now_);
   }
+  detector_.times_changed(detection_times, now_);
   const Time before = lease_.until();
   lease_.applied(replica_.applied());
   lease_changed(before);
@@ -420,7 +422,9 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
 }
 
 void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
+  const TimeByDistance detection_times = state().detection_times();
   replica_.install(snapshot, now_, log_.durable);
+  detector_.times_changed(detection_times, now_);
   leadership_.snapshot_installed();
   check_level();
   // Its guests, its clients and all it knows of the others rest on what is gone now.

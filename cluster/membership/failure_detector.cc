@@ -52,6 +52,14 @@ void FailureDetector::forgive(Duration gap) {
   }
 }
 
+void FailureDetector::times_changed(const TimeByDistance& before, Time now) {
+  const auto note = [now](FormerTime& former, Duration from, Duration to) {
+    if (to < from) former = {.length = std::max(from, former.at(now)), .until = now + to};
+  };
+  note(former_within_site_, before.within_site, detection_times_->within_site);
+  note(former_across_sites_, before.across_sites, detection_times_->across_sites);
+}
+
 bool FailureDetector::hears(NodeId node, Time now) const {
   if (node == self_) return true;
   const Peer* peer = find(node);

@@ -6,6 +6,7 @@
 // neighbours only.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -22,7 +23,7 @@ namespace failsim {
 class FailureDetector {
  public:
   // Every node counts as heard at `now`: silence takes a full detection time to establish.
-  // `detection_times` may change, and outlives this object.
+  // `detection_times` outlives this object. After it has changed, call times_changed().
   FailureDetector(NodeId self, const std::vector<NodeId>& nodes,
                   const TimeByDistance& detection_times, Time now,
                   std::optional<Ring> ring = std::nullopt);
@@ -35,7 +36,14 @@ class FailureDetector {
              Time now);
   // This member itself did not run for `gap`: what others failed to say meanwhile proves nothing.
   void forgive(Duration gap);
+  // A longer detection time is in force at once. A shorter one is in force only after it has passed
+  // once, because the other members need time to learn of it and to send at their new interval.
+  void times_changed(const TimeByDistance& before, Time now);
 
+  // Returns the longest detection time that is in force.
+  Duration detection_time(Time now) const {
+    return std::max(detection_time(false, now), detection_time(true, now));
+  }
   bool hears(NodeId node, Time now) const;
   // Every node but those that are known and silent; in a ring a bit for each neighbour.
   NodeSet view(Time now) const;
@@ -66,6 +74,13 @@ class FailureDetector {
     Incarnation boot_incarnation = 0;
   };
   using Routes = std::array<Route, kLastNetwork>;
+  // A detection time that stays in force for a while after the settings have shortened it.
+  struct FormerTime {
+    Duration length = 0;
+    Time until = 0;
+
+    Duration at(Time now) const { return now < until ? length : 0; }
+  };
 
   // Null unless it is known.
   const Peer* find(NodeId node) const {
@@ -73,12 +88,18 @@ class FailureDetector {
   }
   // Of the node in a view of `member`; 0 if that says nothing of it.
   NodeSet bit_in_view(NodeId member, NodeId node) const;
+  Duration detection_time(bool across_sites, Time now) const {
+    return across_sites ? std::max(detection_times_->across_sites, former_across_sites_.at(now))
+                        : std::max(detection_times_->within_site, former_within_site_.at(now));
+  }
   bool is_recent(NodeId node, Time heard, Time now) const {
-    return now < heard + detection_times_->between(self_, node);
+    return now < heard + detection_time(detection_times_->layout.are_apart(self_, node), now);
   }
 
   NodeId self_;
   const TimeByDistance* detection_times_;
+  FormerTime former_within_site_;
+  FormerTime former_across_sites_;
   std::optional<Ring> ring_;
   // By the number of the member: each beat of each of them looks here.
   std::vector<Peer> peers_;

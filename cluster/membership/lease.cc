@@ -38,6 +38,7 @@ void LeaseHolder::granted(const pb::PeerMessage::LeaseGrant& grant, Index applie
   const LeaseTimes until{request->second + shortened(grant.length_ns()),
                          request->second + shortened(roles)};
   asked_.erase(request);
+  granted_length_ = roles;
   LeaseTimes& waiting = waiting_[grant.index()];
   waiting = later_of(waiting, until);
   applied(applied_index);

@@ -50,10 +50,13 @@ class LeaseHolder {
   bool in_force(Time now) const { return now < until_.roles; }
   bool has_expired(LeaseKind kind, Time now) const { return until(kind) != 0 && until(kind) <= now; }
   Time last_asked() const { return last_asked_; }
+  // Returns the length of the role lease in the last grant, or kNever before the first grant.
+  Duration granted_length() const { return granted_length_; }
 
  private:
   std::uint64_t next_nonce_ = 1;
   Time last_asked_ = 0;
+  Duration granted_length_ = kNever;
   std::map<std::uint64_t, Time> asked_;  // nonce -> when; a few, oldest dropped
   std::map<Index, LeaseTimes> waiting_;  // grants beyond the applied index -> until
   LeaseTimes until_;

@@ -9,6 +9,7 @@ failsim_test(sim_test
     crowd_test.cc
     failover_test.cc
     failpoint_test.cc
+    heartbeat_settings_test.cc
     idle_test.cc
     injector_test.cc
     lifecycle_test.cc
