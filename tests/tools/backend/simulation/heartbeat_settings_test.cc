@@ -1,9 +1,9 @@
 // The heartbeat settings of a running cluster can be changed at any moment and in any order.
-#include <gtest/gtest.h>
-
 #include <algorithm>
 #include <array>
 #include <ostream>
+
+#include <gtest/gtest.h>
 
 #include "cluster/base/random.h"
 #include "tests/tools/backend/simulation/story.h"
@@ -81,15 +81,14 @@ TEST_P(HealthyCluster, IsNotDisturbedByAnyChangeOfHeartbeatSettings) {
 
 INSTANTIATE_TEST_SUITE_P(
     Shapes, HealthyCluster,
-    testing::Values(
-        Shape{.name = "ThreeNodes"},
-        Shape{.name = "TwoNetworks", .properties = {{"NetworkCount", 2}}},
-        Shape{.name = "TwoSites", .nodes = 4, .properties = {{"SiteCount", 2}}},
-        Shape{.name = "SharedLeaseRounds",
-              .nodes = 9,
-              .properties = {{"LogElectionTimeout", 10'000}},
-              .pace = Pace::kQuick},
-        Shape{.name = "Ring", .nodes = 65, .pace = Pace::kQuick, .changes = 40}),
+    testing::Values(Shape{.name = "ThreeNodes"},
+                    Shape{.name = "TwoNetworks", .properties = {{"NetworkCount", 2}}},
+                    Shape{.name = "TwoSites", .nodes = 4, .properties = {{"SiteCount", 2}}},
+                    Shape{.name = "SharedLeaseRounds",
+                          .nodes = 9,
+                          .properties = {{"LogElectionTimeout", 10'000}},
+                          .pace = Pace::kQuick},
+                    Shape{.name = "Ring", .nodes = 65, .pace = Pace::kQuick, .changes = 40}),
     testing::PrintToStringParamName());
 
 TEST_F(HeartbeatSettings, AShorterDetectionTimeAppliesToTheNextFailure) {
@@ -101,7 +100,8 @@ TEST_F(HeartbeatSettings, AShorterDetectionTimeAppliesToTheNextFailure) {
   set("SameSubnetThreshold", 3);
   const NodeId node = node_beside({leader()});
   world().power_off(node);
-  wait("the node is Down", [&] { return is_down(node); }, 1300 * kMillisecond);
+  wait(
+      "the node is Down", [&] { return is_down(node); }, 1300 * kMillisecond);
 }
 
 TEST_F(HeartbeatSettings, AShorterDetectionTimeAppliesToANodeThatIsAlreadySilent) {
@@ -112,14 +112,16 @@ TEST_F(HeartbeatSettings, AShorterDetectionTimeAppliesToANodeThatIsAlreadySilent
   pass(10 * kSecond);
   ASSERT_FALSE(is_down(node));
   set("SameSubnetThreshold", 3);
-  wait("the node is Down", [&] { return is_down(node); }, 1300 * kMillisecond);
+  wait(
+      "the node is Down", [&] { return is_down(node); }, 1300 * kMillisecond);
 }
 
 TEST_F(HeartbeatSettings, ChangesCannotHideAFailureBeyondTheLongestDetectionTime) {
   begin();
   const NodeId node = node_beside({leader()});
   world().power_off(node);
-  const Time end = world().now() + (8 * 250 * kMillisecond) + (600 * kMillisecond);
+  constexpr Duration kLongest = 2 * kSecond;  // This is eight heartbeats.
+  const Time end = world().now() + kLongest + (600 * kMillisecond);
   for (bool is_long = true; world().now() < end; is_long = !is_long) {
     set("SameSubnetThreshold", is_long ? 8 : 3);
     pass(100 * kMillisecond);
