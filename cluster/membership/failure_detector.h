@@ -36,11 +36,11 @@ class FailureDetector {
              Time now);
   // This member itself did not run for `gap`: what others failed to say meanwhile proves nothing.
   void forgive(Duration gap);
-  // A longer detection time is in force at once. A shorter one is in force only after it has passed
+  // A longer detection time applies at once. A shorter one applies only after it has passed
   // once, because the other members need time to learn of it and to send at their new interval.
   void times_changed(const TimeByDistance& before, Time now);
 
-  // Returns the longest detection time that is in force.
+  // Returns the longest effective detection time.
   Duration detection_time(Time now) const {
     return std::max(detection_time(false, now), detection_time(true, now));
   }
@@ -74,7 +74,7 @@ class FailureDetector {
     Incarnation boot_incarnation = 0;
   };
   using Routes = std::array<Route, kLastNetwork>;
-  // A detection time that stays in force for a while after the settings have shortened it.
+  // A detection time that still applies for a while after the settings have shortened it.
   struct FormerTime {
     Duration length = 0;
     Time until = 0;
