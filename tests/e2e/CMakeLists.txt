@@ -15,6 +15,7 @@ add_executable(e2e_test
   fault_test.cc
   fixture_test.cc
   found_in_use_test.cc
+  host_clock_test.cc
   import_test.cc
   incident_test.cc
   leftovers_test.cc

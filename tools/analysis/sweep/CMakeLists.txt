@@ -30,6 +30,7 @@ add_library(sweep STATIC
   judge/topic.cc
   judge/user_checks.cc
   program/answers.cc
+  program/clock_capability.cc
   program/clock_library.cc
   program/command_program.cc
   program/host_protection.cc

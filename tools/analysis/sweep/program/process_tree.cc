@@ -20,6 +20,7 @@
 #include "cluster/base/units.h"
 #include "node/base/system_calls.h"
 #include "storage/posix_file.h"
+#include "tools/analysis/sweep/program/clock_capability.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
@@ -119,6 +120,11 @@ pid_t fork_with_death_signal(int signal) {
   return child;
 }
 
+[[noreturn]] void exit_without_running(std::string_view message) {
+  ::_exit(::write(STDERR_FILENO, message.data(), message.size()) < 0 ? kExitFailed
+                                                                     : kExitCannotRun);
+}
+
 [[noreturn]] void guard_program(char* const* words, char* const* environment, int input, int output,
                                 pid_t parent) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -135,10 +141,10 @@ pid_t fork_with_death_signal(int signal) {
   sigset_t none;
   sigemptyset(&none);
   set_signal_mask(none);
+  if (!drop_clock_capability())
+    exit_without_running("The program was not started, because CAP_SYS_TIME cannot be dropped.\n");
   ::execvpe(words[0], words, environment);
-  constexpr std::string_view kMessage = "The program or its interpreter cannot be started.\n";
-  ::_exit(::write(STDERR_FILENO, kMessage.data(), kMessage.size()) < 0 ? kExitFailed
-                                                                       : kExitCannotRun);
+  exit_without_running("The program or its interpreter cannot be started.\n");
 }
 
 std::vector<std::string> variables_with(const Environment& changes) {

@@ -27,7 +27,8 @@ std::optional<std::filesystem::path> find_program(const std::string& program);
 // Throws a usage error unless there is such a file.
 void check_program(const std::string& program);
 
-// Runs a program, and kills it when the object is destroyed or the creating thread ends.
+// Runs a program, and kills it when the object is destroyed or the creating thread ends. The
+// program lacks the capability to set the computer's clock.
 class GuardedProgram {
  public:
   // Without the descriptor `input`, the standard input is empty.

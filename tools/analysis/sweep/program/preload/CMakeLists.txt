@@ -1,6 +1,6 @@
 # This library is preloaded into the user's programs, so it needs only the C library and is never sanitized.
 add_library(failsim-clock MODULE
-  clocks.cc dotnet.cc locks.cc mutexes.cc outside.cc shared_clock.cc sleeps.cc timeout.cc timers.cc)
+  clock_setters.cc clocks.cc dotnet.cc locks.cc mutexes.cc outside.cc shared_clock.cc sleeps.cc timeout.cc timers.cc)
 # Before glibc 2.34, some of the replaced functions are in these libraries, which must be loaded to be searched.
 target_link_libraries(failsim-clock PRIVATE project_options -Wl,--push-state,--no-as-needed,-ldl,-lpthread,-lrt,--pop-state)
 target_compile_options(failsim-clock PRIVATE
