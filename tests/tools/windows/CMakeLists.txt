@@ -2,6 +2,7 @@ failsim_test(remote_test
   SOURCES
     access_test.cc
     command_line_test.cc
+    powershell_mounts_test.cc
     psrp_test.cc
     remote_fuzz_test.cc
     script_test.cc

@@ -20,6 +20,7 @@ add_library(remote STATIC
   shell/host.cc
   shell/hosts.cc
   shell/job.cc
+  shell/powershell_mounts.cc
   shell/sandbox.cc
   shell/shutdown.cc
   shell/single_cmdlet.cc

@@ -21,6 +21,7 @@
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
+#include "tools/windows/gateway/shell/powershell_mounts.h"
 #include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/text.h"
 
@@ -37,30 +38,10 @@ constexpr std::uint64_t kSmallestHeapBytes = 512 * kMebibyte;
 constexpr rlim_t kUnusedDataBytes = 2 * kGibibyte;
 constexpr std::chrono::milliseconds kLongestTrial = std::chrono::seconds(40);
 constexpr int kInformationDescriptor = 4;
-constexpr const char* kCondaLibraries = "/usr/local/lib";
 constexpr const char* kPreloaded = "/windows-paths.so";  // see windows_paths.cc
 
 void append(Words& words, const Words& more) {
   words.insert(words.end(), more.begin(), more.end());
-}
-
-// Every kind of installation appears as /powershell/pwsh.
-Words powershell_mounts(const cli::PowerShell& powershell) {
-  Words words;
-  if (powershell.dotnet_root) {
-    // The folder also contains the user's other .NET tools.
-    for (const char* part : {"pwsh", ".store/powershell"})
-      append(words, {"--ro-bind", powershell.folder / part, fs::path("/powershell") / part});
-    append(words, {"--ro-bind", *powershell.dotnet_root, "/dotnet"});
-  } else {
-    append(words, {"--ro-bind", powershell.folder, "/powershell"});
-  }
-  if (powershell.conda_prefix) {
-    // .NET needs ICU and OpenSSL, which the system may lack.
-    append(words, {"--ro-bind", *powershell.conda_prefix / "lib", kCondaLibraries});
-    append(words, {"--setenv", "LD_LIBRARY_PATH", kCondaLibraries});
-  }
-  return words;
 }
 
 Words system_mounts() {
