@@ -61,6 +61,18 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
 
 }  // namespace
 
+Argument column_option() {
+  return repeated_option("--column", "FIELD=COLUMN",
+                         "Read a field from this column of the CSV files, as in `host=Server`; may "
+                         "be repeated (see docs/how-to/whatif.md)");
+}
+
+void refuse_column_option(const Arguments& arguments) {
+  if (arguments.given("--column"))
+    fail_usage("--column needs a CSV file on the command line.",
+               "Name the file, or leave the option out.");
+}
+
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
                                       const Arguments& arguments, bool assumes_memory) {
   Result<std::uint64_t> node_memory = std::uint64_t{0};
@@ -73,10 +85,10 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   std::vector<whatif::InputFile> files;
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back({path, beginning_of(path)});
-  whatif::ClusterInput input =
-      whatif::read_cluster_input(files, node_memory.value(),
-                                 {arguments.flag("--realistic"), arguments.given("--profile"),
-                                  arguments.given("--witness"), assumes_memory});
+  whatif::ClusterInput input = whatif::read_cluster_input(
+      files, node_memory.value(),
+      {arguments.flag("--realistic"), arguments.given("--profile"), arguments.given("--witness"),
+       assumes_memory, arguments.all("--column")});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");

@@ -11,8 +11,12 @@
 
 namespace failsim::cli {
 
-// Reads the files, of which "-" is standard input, with the option --node-memory. The result has a
-// cluster. Problems end in a Failure that has a line for each of them.
+Argument column_option();
+// Throws a usage error if --column is given. Call it when there is no file to read.
+void refuse_column_option(const Arguments& arguments);
+
+// Reads the files, of which "-" is standard input, with --node-memory and --column. The result has
+// a cluster. Problems end in a Failure that has a line for each of them.
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
                                       const Arguments& arguments, bool assumes_memory = false);
 

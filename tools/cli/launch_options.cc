@@ -12,6 +12,7 @@
 #include "cluster/state/node_names.h"
 #include "tools/backend/gateway.h"
 #include "tools/backend/virtual/virtual_backend.h"
+#include "tools/cli/import_option.h"
 
 namespace failsim::cli {
 namespace {
@@ -236,6 +237,7 @@ std::vector<Argument> up_arguments() {
           "--import", "FILE",
           "Create the cluster from a cluster file, such as one written by `failsim export`, or "
           "from CSV files; repeat the option for each (see docs/how-to/whatif.md)"),
+      column_option(),
       option(
           "--on", "BACKEND",
           "`processes` runs real processes. `virtual` simulates the whole cluster in one process, "

@@ -22,7 +22,7 @@ constexpr std::chrono::seconds kUsualFaultDuration{3};
 std::vector<Argument> sweep_cluster_arguments() {
   constexpr std::string_view kShared[] = {"--import", "-n,--nodes",  "--sites",   "--networks",
                                           "--name",   "--set",       "--profile", "--node-memory",
-                                          "--strict", "--realistic", "--s2d"};
+                                          "--strict", "--realistic", "--s2d",     "--column"};
   std::vector<Argument> arguments = up_arguments();
   std::erase_if(arguments,
                 [&](const Argument& one) { return std::ranges::count(kShared, one.name) == 0; });
@@ -144,6 +144,8 @@ void read_cluster(Context& context, Arguments arguments, sweep::Options& options
     options.imported = imported_text(arguments, *file);
     if (arguments.flag("--no-realistic"))
       std::erase_if(file->settings, [](const auto& one) { return one.first == "Realistic"; });
+  } else {
+    refuse_column_option(arguments);
   }
   if (!arguments.given("--name")) arguments.set("--name", {file ? file->name : "failsim"});
   LaunchOptions launch = launch_options(context, arguments);

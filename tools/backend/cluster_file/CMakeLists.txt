@@ -3,6 +3,7 @@ add_library(cluster_file STATIC
   cluster_file.cc
   cluster_input.cc
   contradictions.cc
+  csv_choice.cc
   csv_inventory.cc
   csv_records.cc
   csv_samples.cc

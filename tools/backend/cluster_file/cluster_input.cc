@@ -43,6 +43,11 @@ void take_reading(ClusterReading reading, ClusterInput& input,
 ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                                 std::uint64_t node_memory_bytes, const InventoryOptions& options) {
   ClusterInput input;
+  const Result<std::vector<ColumnChoice>> choices = parse_column_choices(options.columns);
+  if (!choices) {
+    input.problems.push_back(choices.error().message + " " + choices.error().next);
+    return input;
+  }
   std::vector<std::pair<std::string, CsvTable>> tables;
   for (const InputFile& file : files) {
     const auto line_of = [&file](const scenario::Problem& one) {
@@ -58,7 +63,8 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
     }
     const scenario::DecodedText decoded = scenario::decode_text(file.bytes);
     const bool is_yaml = decoded.text.find("failsim-cluster:") != std::string::npos;
-    std::optional<CsvTable> table = is_yaml ? std::nullopt : CsvTable::open(decoded.text);
+    std::optional<CsvTable> table =
+        is_yaml ? std::nullopt : CsvTable::open(decoded.text, choices.value());
     const auto problem = is_yaml || decoded.problem ? decoded.problem : unknown_table(decoded.text);
     if (table) {
       tables.emplace_back(file.path, std::move(*table));
@@ -74,6 +80,16 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
     } else {
       take_reading(read_cluster_file(file.bytes, node_memory_bytes), input, line_of);
     }
+  }
+  for (const auto& [field, title] : choices.value()) {
+    const auto follows = [chosen = field](const auto& one) {
+      return one.second.follows_choice(*chosen);
+    };
+    if (!input.problems.empty() || std::ranges::any_of(tables, follows)) continue;
+    input.cluster.reset();
+    input.problems.push_back(std::string("--column: No CSV file of ") +
+                             (field->of_vms ? "VMs" : "nodes") + " has a column \"" +
+                             shortened(title) + "\". Write its name as it is in the header.");
   }
   if (tables.empty() || !input.problems.empty()) return input;
   input.is_inventory = true;

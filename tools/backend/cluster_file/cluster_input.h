@@ -42,6 +42,7 @@ struct InventoryOptions {
   bool has_profile = false;
   bool has_witness = false;
   bool assumes_memory = false;  // A node of unknown size gets ample memory, with a warning.
+  std::vector<std::string> columns = {};  // the values of --column
 };
 
 // `node_memory_bytes` is the memory of the nodes for which the files give none, or 0.

@@ -1,6 +1,7 @@
 #include "tools/backend/cluster_file/csv_inventory.h"
 
 #include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <utility>
 
@@ -50,6 +51,10 @@ void CsvInventory::add(const std::string& path, CsvTable& table) {
   if (cluster_.origin.path.empty()) cluster_.origin.path = path;
   using enum CsvTable::Kind;
   has_node_table_ = has_node_table_ || table.kind() == kNodes;
+  std::vector<std::string> listed_nodes;
+  if (has_node_table_)
+    std::ranges::transform(nodes_, std::back_inserter(listed_nodes), &Object::name);
+  table.choose_columns(std::move(listed_nodes));
   if (has_node_memory_ && table.is_inferred(Column::kMemory)) table.ignore(Column::kMemory);
   for (const auto& warning : table.warnings())
     warnings_.push_back(scenario::to_line(path, warning));

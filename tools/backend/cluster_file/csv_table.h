@@ -6,42 +6,34 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "tools/backend/cluster_file/csv_choice.h"
 #include "tools/backend/cluster_file/csv_records.h"
 #include "tools/backend/cluster_file/csv_samples.h"
 #include "tools/base/problem.h"
 
 namespace failsim::whatif {
 
-enum class Column : std::uint8_t {
-  kName,
-  kId,
-  kHost,
-  kState,
-  kMemory,  // a VM's startup memory, or a node's capacity
-  kAssigned,
-  kClustered,
-  kPath,
-  kWeight,
-  kMigrates,
-  kSite,
-  kCluster,
-  kBuild,
-  kMaintenance,
-};
-
 class CsvTable {
  public:
   // Returns nothing if the text has no header with known columns.
-  static std::optional<CsvTable> open(std::string_view text);
+  static std::optional<CsvTable> open(std::string_view text,
+                                      const std::vector<ColumnChoice>& choices);
 
   // An inventory reads its tables in this order.
   enum class Kind : std::uint8_t { kNodes, kVms, kDrives };
   Kind kind() const;
+  // Returns true if this table has the column that the user has chosen for the field.
+  bool follows_choice(const CsvField& field) const { return chosen_.contains(&field); }
+
+  // Decides which column gives each field. Call it once, before any function below. `nodes` has the
+  // names in the tables of nodes.
+  void choose_columns(std::vector<std::string> nodes);
   bool has(Column column) const { return columns_.contains(column); }
   bool has_decimal_comma() const { return records_.separator() == ';'; }
   // These two return the column's name in the header, and the unit in that name.
@@ -69,24 +61,30 @@ class CsvTable {
   }
 
  private:
-  struct Place {
-    std::size_t index = 0;
-    std::size_t rank = 0;  // If two columns have the same meaning, the lower rank wins.
-    std::string unit;
-    bool is_inferred = false;
-  };
-
-  explicit CsvTable(CsvRecords records);
+  CsvTable(CsvRecords records, const std::vector<ColumnChoice>& choices);
+  void find_kind(const std::vector<ColumnChoice>& choices);
   void find_columns();
-  void infer_columns(const std::vector<ColumnSample>& samples);
-  void infer_unit(const std::vector<ColumnSample>& samples);
+  void infer_columns();
+  void follow(const ColumnChoice& choice);
+  void infer_unit();
+  void read_candidate_cells();
+  void choose_column(Column column, const ColumnEvidence& evidence);
+  void refuse_ambiguous(const CsvField& field, const std::vector<const ColumnCandidate*>& all);
+  void refuse_namesake(std::size_t index);
+  std::string quoted_title(std::size_t index) const;
+  std::string option_for(const CsvField& field, std::size_t index) const;
+  void warn(std::string text, std::string next);
   void warn_of_ignored(const ColumnSample& sample, const std::string& title);
+  bool is_candidate(Column column, std::size_t index) const;
   bool is_used(std::size_t index) const;
   void check_columns();
 
   CsvRecords records_;
   bool lists_vms_ = false;
-  std::map<Column, Place> columns_;
+  std::vector<ColumnSample> samples_;
+  std::map<Column, std::vector<ColumnCandidate>> candidates_;
+  std::set<const CsvField*> chosen_;
+  std::map<Column, ColumnCandidate> columns_;
   std::vector<std::pair<std::string, std::size_t>> properties_;
   std::vector<std::size_t> drive_columns_;
   std::vector<scenario::Problem> warnings_;

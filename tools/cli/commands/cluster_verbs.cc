@@ -112,6 +112,7 @@ int up_from_file(Context& context, const Arguments& arguments) {
 
 int up(Context& context, const Arguments& arguments) {
   if (arguments.given("--import")) return up_from_file(context, arguments);
+  refuse_column_option(arguments);
   const LaunchOptions options = options_of_up(context, arguments);
   warn_of_other_clusters(context, arguments, options);
   const bool goes_on = options.directory.description().has_value() && !options.fresh;

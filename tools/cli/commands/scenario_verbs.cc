@@ -75,6 +75,7 @@ std::vector<std::string> files_of(const Arguments& arguments) {
 
 scenario::Import import_of(const Arguments& arguments) {
   if (!arguments.given("--import")) {
+    refuse_column_option(arguments);
     if (!arguments.given("--node-memory")) return {};
     fail_usage("--node-memory works only with --import.",
                "Use the key node-memory in the scenario.");
@@ -309,7 +310,7 @@ std::vector<Verb> scenario_verbs() {
        "each scenario runs twice",
        {paths,
         option("--on", "BACKEND", "Where to run: virtual (simulation) or processes", "virtual"),
-imports, node_memory,
+imports, column_option(), node_memory,
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
         optional_option("--report", "DIR",
@@ -327,7 +328,7 @@ imports, node_memory,
        run},
       {"scenario lint",
        "Check scenarios for errors without running them",
-       {paths, imports, node_memory},
+       {paths, imports, column_option(), node_memory},
        "  failsim scenario lint tests/scenarios\n",
        lint},
       {"scenario list",

@@ -62,6 +62,7 @@ whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments
             true,
             std::move(input.ignored_columns)};
   }
+  refuse_column_option(arguments);
   if (arguments.given("--node-memory")) {
     fail_usage("--node-memory needs a file.", "Use --change \"node/NAME memory SIZE\" instead.");
   }
@@ -170,7 +171,7 @@ std::vector<Verb> whatif_verbs() {
                             "`Get-ClusterNode` and "
                             "`Get-VMHost`, or - for standard input (default: the running cluster)"),
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
-        realistic_option(), s2d_option(),
+        column_option(), realistic_option(), s2d_option(),
         option("--profile", "RELEASE",
                "Use the defaults of this Windows Server release instead of the cluster's: " +
                    profile_names()),

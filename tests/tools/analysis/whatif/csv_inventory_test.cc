@@ -137,7 +137,9 @@ TEST(CsvInventory, UsesOrReportsEveryColumnThatLooksLikeAState) {
            {"Status", "Operating normally", "OK", 48, "f:1:1: The column \"Status\" looks like"},
            {"Remark", "Running", "Stopped", 48, "f:1:1: The column \"Remark\" looks like"},
            {"LockOnDisconnect", "Off", "Off", 48, "Every VM counts as running."},
-           {"State,Status", "Running,Running", "Running,Off", 48, "come from the column State."}}) {
+           {"State,Status", "Running,Running", "Running,Off", 48,
+            "\"State\" is read as a VM's state"},
+           {"State,Remark", "Running,Running", "Running,Off", 48, "come from the column State."}}) {
     const std::string text =
         "VM,Host,RAM (GB)," + sheet.column + "\na,A,8," + sheet.first + "\nb,A,40," + sheet.second;
     const ClusterInput input = read_cluster_input({{"f", text}}, 64 * kGibibyte);
