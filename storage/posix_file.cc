@@ -161,9 +161,11 @@ std::optional<Error> replace_file(const std::string& path, std::string_view byte
   const std::string beside = path + ".new";
   Result<FileDescriptor> file = open_file(beside, O_WRONLY | O_CREAT | O_TRUNC);
   if (!file) return file.error();
-  if (auto error = append_all(file.value(), beside, bytes)) return error;
-  if (auto error = sync_file(file.value(), beside)) return error;
-  return rename_file(beside, path);
+  std::optional<Error> error = append_all(file.value(), beside, bytes);
+  if (!error) error = sync_file(file.value(), beside);
+  if (!error) error = rename_file(beside, path);
+  if (error) ::unlink(beside.c_str());
+  return error;
 }
 
 }  // namespace failsim

@@ -75,6 +75,7 @@ std::optional<Error> write_file_atomically(const std::string& path, const std::s
   int failure = write_whole(draft, content);
   if (failure == 0 && ::rename(draft.c_str(), path.c_str()) != 0) failure = errno;
   if (failure == 0) return std::nullopt;
+  ::unlink(draft.c_str());
   return Error{Code::kWriteFault,
                "The file " + path + " cannot be written: " + std::strerror(failure) + ".",
                "Check the space and the permissions of its directory."};

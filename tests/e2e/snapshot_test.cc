@@ -1,5 +1,6 @@
 // `snapshot save` and `reset --to` on real processes.
 #include <boost/json/serialize.hpp>
+#include <sys/stat.h>
 
 #include "tests/e2e/running_cluster.h"
 
@@ -217,6 +218,43 @@ TEST_F(Snapshot, SurvivesASaveThatIsInterruptedWhileReplacingIt) {
   cli::make_directories(directory_ / "snapshots/.replaced");
   cli::fs::rename(directory_ / "snapshots/start", directory_ / "snapshots/.replaced/start");
   EXPECT_EQ(number_in(object("reset --to start"), "vms"), 1U);
+}
+
+// A named pipe cannot be copied, so it makes a copy fail halfway.
+TEST_F(Snapshot, ACopyThatFailsChangesNothingAndLeavesNoFiles) {
+  up("-n 1");
+  object("snapshot save start");
+  object("vm create newer --modelled");
+  for (const char* pipe : {"node-1/pipe", "snapshots/start/node-1/pipe"})
+    ASSERT_EQ(::mkfifo((directory_ / pipe).c_str(), 0600), 0);
+  expect_refused("snapshot save start", 1, Code::kWriteFault);
+  EXPECT_FALSE(cli::fs::exists(directory_ / "snapshots/.draft-start"));
+  expect_refused("reset --to start", 1, Code::kWriteFault);
+  EXPECT_FALSE(cli::fs::exists(directory_ / "staged-snapshot"));
+  EXPECT_EQ(array("vm list").size(), 1U);
+
+  cli::make_directories(directory_ / "snapshots/.draft-killed/volume");
+  EXPECT_EQ(number_in(array("snapshot list").at(0).as_object(), "vms"), 0U);
+  EXPECT_FALSE(cli::fs::exists(directory_ / "snapshots/.draft-killed"));
+}
+
+TEST_F(Snapshot, IsRefusedOnAFullDiskWhileTheClusterKeepsRunning) {
+  if (run_program({"/usr/bin/env", "unshare", "-rm", "true"}).exit != 0)
+    GTEST_SKIP() << "User namespaces cannot be created here.";
+  const char* const script = R"sh(
+    mkdir disk && mount -t tmpfs -o size=32m tmpfs disk || exit
+    f() { "$0" --dir disk/cluster "$@"; }
+    trap 'f down --purge' EXIT
+    f up --detach -n 1 && f snapshot save start && f vm create newer --modelled || exit
+    head -c $((($(df -k --output=avail disk | tail -1) - 300) * 1024)) /dev/zero >disk/other
+    ! f snapshot save second && ! f reset --to start && f vm show newer || exit
+    rm disk/other
+    f reset --to start && ! f vm show newer)sh";
+  const Outcome outcome = run_program(
+      {"/usr/bin/env", "-C", base_, "unshare", "-rm", "bash", "-c", script, FAILSIM_PROGRAM});
+  EXPECT_EQ(outcome.exit, 0) << outcome.out << outcome.err;
+  for (const char* refusal : {"not saved, because that needs", "not restored, because that needs"})
+    EXPECT_NE(outcome.err.find(refusal), std::string::npos) << outcome.err;
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ class Installation(unittest.TestCase):
     def test_failed_installation_is_reported_and_not_used(self) -> None:
         self.add_program("micromamba", "echo The disk is full.; exit 1")
         self.assertIn("The disk is full.", self.failsim("powershell", "install", succeeds=False))
+        self.assertEqual([entry.name for entry in (self.folder / "failsim-powershell").iterdir()], ["lock"])
         self.assertIn("it is not installed", self.failsim("powershell", "start", succeeds=False))
 
     def test_clock_library_is_preloaded(self) -> None:

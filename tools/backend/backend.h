@@ -34,6 +34,8 @@ class BackendHost {
   virtual Children& children() = 0;
   virtual bool is_ready() const = 0;
   virtual bool is_stopping() const = 0;
+  // Returns true while the cluster stops in order to start again from a snapshot.
+  virtual bool is_resetting() const = 0;
   // Runs the handlers of io() that are ready. Returns true if there was one, or if a command waits.
   virtual bool poll_input() = 0;
   // Tells clients that Backend::running() has changed.

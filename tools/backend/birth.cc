@@ -27,6 +27,7 @@
 #include "cluster/state/seeded.h"
 #include "tools/backend/client/registry.h"
 #include "tools/backend/computer_records.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -322,6 +323,7 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
     const fs::path beside = place / "being-formatted";
     make_directories(place);
     fs::remove_all(beside, error);
+    const DraftGuard guard(beside);
     run_to_end({node_executable().string(), "format", "--added", "--dir", beside.string(), "--node",
                 std::to_string(member), "--generation", std::to_string(successor.value_or(0)),
                 "--bootstrap", directory.bootstrap_file().string()},
@@ -329,7 +331,6 @@ void make_member(const ClusterDirectory& directory, NodeId member, const std::st
                "Correct that, then: failsim node start " + name);
     if (!error) fs::remove_all(place / "db", error);
     if (!error) fs::rename(beside / "db", place / "db", error);
-    if (!error) fs::remove_all(beside, error);
   }
   if (error) {
     fail(Code::kWriteFault, place.string() + " cannot be created: " + error.message() + ".",

@@ -110,6 +110,7 @@ void remove_content(const ClusterDirectory& directory, bool keeps_log) {
                                 directory.initial_state_file(),
                                 directory.reserved_instances_file(),
                                 snapshots_folder(directory),
+                                staged_restore(directory),
                                 locks_folder(directory),
                                 directory.backup_file()};
   for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));

@@ -117,8 +117,9 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
   if (const std::optional<std::string> snapshot = interrupted_restore(options.directory)) {
     kill_leftovers(options.directory);
     verified_manifest(snapshots_folder(options.directory) / *snapshot);
-    found = restore_snapshot_files(options.directory, *snapshot);
+    found = repeat_restore(options.directory, *snapshot);
   }
+  remove_tree(staged_restore(options.directory));  // A killed supervisor may have left it.
   std::vector<NodeId> started = options.directory.nodes();
   for (const std::string& name : options.without) {
     std::erase(started, node_number(options.directory, name));

@@ -6,11 +6,13 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "node/journal/action_journal.h"
 #include "storage/observations.h"
 #include "storage/posix_file.h"
 #include "storage/recording.h"
 #include "tools/backend/snapshot_manifest.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -19,9 +21,11 @@ namespace {
 constexpr const char* kCheckSpace = "Check the permissions and the free space there.";
 
 // The names of snapshots cannot begin with a dot.
-fs::path draft_of(const ClusterDirectory& directory, const std::string& name) {
-  return snapshots_folder(directory) / (".draft-" + name);
-}
+constexpr const char* kDraftPrefix = ".draft-";
+
+// A copy leaves this much space for each folder of the state, so that its process can go on
+// writing.
+constexpr std::uint64_t kSpareBytesPerFolder = kMebibyte / 2;
 
 // A snapshot waits in this folder until its replacement is in place. Exchanging the two in one step
 // would need RENAME_EXCHANGE, which some file systems lack.
@@ -63,9 +67,31 @@ void copy_state(const fs::path& from, const fs::path& to) {
   }
 }
 
-// Starting all writes before the first sync lets the file system commit them together.
-void sync_state(const fs::path& root) {
-  std::vector<fs::path> paths = {root};
+void remove_state(const fs::path& root) {
+  for (const std::string& folder : state_folders()) {
+    for (const fs::path& path : state_in(root / folder)) fs::remove_all(path);
+  }
+}
+
+void move_state(const fs::path& from, const fs::path& to) {
+  for (const std::string& folder : state_folders()) {
+    for (const fs::path& path : state_in(from / folder)) {
+      make_directories(to / folder);
+      const fs::path target = to / folder / path.filename();
+      std::error_code error;
+      fs::rename(path, target, error);
+      if (error == std::errc::cross_device_link) {  // The folder is a mount point.
+        fs::copy(path, target, fs::copy_options::recursive);
+      } else if (error) {
+        throw fs::filesystem_error("rename", path, error);
+      }
+    }
+  }
+}
+
+// Returns the folders of the state and everything in them, except logs, recordings and locks.
+std::vector<fs::path> all_state_in(const fs::path& root) {
+  std::vector<fs::path> paths;
   for (const std::string& folder : state_folders()) {
     if (fs::exists(root / folder)) paths.push_back(root / folder);
     for (const fs::path& path : state_in(root / folder)) {
@@ -75,6 +101,35 @@ void sync_state(const fs::path& root) {
                    fs::recursive_directory_iterator());
     }
   }
+  return paths;
+}
+
+enum class CopyPurpose : std::uint8_t { kSave, kRestore };
+
+// A copy that filled the disk, even for a moment, could make the running nodes fail.
+void require_space_for_copy(const fs::path& from, const fs::path& to, CopyPurpose purpose) {
+  const bool is_restore = purpose == CopyPurpose::kRestore;
+  std::uint64_t needed = 0;
+  for (const fs::path& path : all_state_in(from)) {
+    if (path.parent_path() == from) needed += kSpareBytesPerFolder;
+    if (!fs::is_regular_file(path)) continue;
+    // A process that starts writes the content of its write-ahead log to other files.
+    needed += fs::file_size(path) * (is_restore && path.extension() == ".log" ? 2 : 1);
+  }
+  const fs::space_info space = fs::space(to);
+  // Some file systems do not report their size.
+  if (space.available >= needed || space.capacity == 0) return;
+  fail(Code::kWriteFault,
+       std::string("The snapshot was not ") + (is_restore ? "restored" : "saved") +
+           ", because that needs " + show_size(needed) + " in " + to.string() + ", and only " +
+           show_size(space.available) + " are free.",
+       "Free some space on that disk, for example with: failsim snapshot delete NAME");
+}
+
+// Starting all writes before the first sync lets the file system commit them together.
+void sync_state(const fs::path& root) {
+  std::vector<fs::path> paths = all_state_in(root);
+  paths.push_back(root);
   for (const bool waits : {false, true}) {
     for (const fs::path& path : paths) {
       const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
@@ -102,6 +157,13 @@ void finish_replacements(const ClusterDirectory& directory) {
   fs::remove_all(replaced);
 }
 
+void remove_drafts(const ClusterDirectory& directory) {
+  if (!fs::exists(snapshots_folder(directory))) return;
+  for (const fs::path& path : fs::directory_iterator(snapshots_folder(directory))) {
+    if (path.filename().string().starts_with(kDraftPrefix)) fs::remove_all(path);
+  }
+}
+
 void with_file_errors(const std::function<void()>& work) {
   try {
     work();
@@ -123,27 +185,36 @@ OperationLock lock_snapshots(const ClusterDirectory& directory) {
   OperationLock lock(directory, "snapshots");
   with_file_errors([&] {
     if (fs::exists(replaced_snapshots(directory))) finish_replacements(directory);
+    remove_drafts(directory);
   });
   return lock;
 }
 
+fs::path snapshot_draft(const ClusterDirectory& directory, const std::string& name) {
+  return snapshots_folder(directory) / (kDraftPrefix + name);
+}
+
 void copy_to_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
                             std::int64_t now_ns) {
-  const fs::path draft = draft_of(directory, name);
+  const fs::path draft = snapshot_draft(directory, name);
+  DraftGuard guard(draft);
   with_file_errors([&] {
     fs::remove_all(draft);
     make_directories(draft);
+    require_space_for_copy(directory.path(), snapshots_folder(directory), CopyPurpose::kSave);
     copy_state(directory.path(), draft);
   });
   const incident::Action restore{
       .kind = incident::Action::Kind::kRestore, .line = name, .start_ns = now_ns};
   if (const auto error = node::ActionJournal(draft).append({.action = restore})) fail(*error);
+  guard.keep();
 }
 
 void commit_snapshot_draft(const ClusterDirectory& directory, const std::string& name,
                            const json::object& manifest) {
-  const fs::path draft = draft_of(directory, name);
+  const fs::path draft = snapshot_draft(directory, name);
   const fs::path snapshot = snapshots_folder(directory) / name;
+  const DraftGuard guard(draft);
   with_file_errors([&] {
     ClusterDirectory(draft).write_description(directory.description().value());
     write_manifest(draft, manifest);
@@ -162,7 +233,7 @@ void remove_snapshot_files(const ClusterDirectory& directory, const std::string&
     fail(Code::kInvalidState, "The cluster is being reset to the snapshot " + name + ".",
          "If the cluster has stopped, finish the reset with: failsim up");
   }
-  const fs::path draft = draft_of(directory, name);
+  const fs::path draft = snapshot_draft(directory, name);
   with_file_errors([&] {
     fs::remove_all(draft);
     fs::rename(snapshots_folder(directory) / name, draft);
@@ -170,8 +241,27 @@ void remove_snapshot_files(const ClusterDirectory& directory, const std::string&
   });
 }
 
-ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
-                                          const std::string& name) {
+fs::path staged_restore(const ClusterDirectory& directory) {
+  return directory.path() / "staged-snapshot";
+}
+
+void stage_snapshot_files(const ClusterDirectory& directory, const std::string& name) {
+  const fs::path snapshot = snapshots_folder(directory) / name;
+  const fs::path staged = staged_restore(directory);
+  DraftGuard guard(staged);
+  with_file_errors([&] {
+    fs::remove_all(staged);
+    require_space_for_copy(snapshot, directory.path(), CopyPurpose::kRestore);
+    make_directories(staged);
+    copy_state(snapshot, staged);
+    if (!directory.description().value().is_virtual) sync_state(staged);
+  });
+  guard.keep();
+}
+
+ClusterDescription restore_staged_files(const ClusterDirectory& directory,
+                                        const std::string& name) {
+  const DraftGuard guard(staged_restore(directory));
   const ClusterDirectory snapshot(snapshots_folder(directory) / name);
   const std::optional<ClusterDescription> saved = snapshot.description();
   if (!saved) {
@@ -187,9 +277,9 @@ ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
     if (is_durable) sync_folder(snapshots_folder(directory));
     for (const std::string& folder : state_folders()) {
       if (!fs::exists(snapshot.path() / folder)) fs::remove_all(directory.path() / folder);
-      for (const fs::path& path : state_in(directory.path() / folder)) fs::remove_all(path);
     }
-    copy_state(snapshot.path(), directory.path());
+    remove_state(directory.path());
+    move_state(staged_restore(directory), directory.path());
     directory.write_description(description);
     if (is_durable) sync_state(directory.path());
     remove_file(directory.coverage_file());
@@ -197,6 +287,12 @@ ClusterDescription restore_snapshot_files(const ClusterDirectory& directory,
     if (is_durable) sync_folder(snapshots_folder(directory));
   });
   return description;
+}
+
+ClusterDescription repeat_restore(const ClusterDirectory& directory, const std::string& name) {
+  with_file_errors([&] { remove_state(directory.path()); });
+  stage_snapshot_files(directory, name);
+  return restore_staged_files(directory, name);
 }
 
 std::optional<std::string> interrupted_restore(const ClusterDirectory& directory) {

@@ -8,6 +8,7 @@
 #include "storage/posix_file.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/directory.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -42,13 +43,13 @@ void verify_database(const fs::path& snapshot, const std::string& member) {
     fail_damaged_snapshot(snapshot, "the write-ahead log in " + member + "/db is missing.");
   }
   const fs::path dump = snapshot.parent_path() / ".verified";
+  const DraftGuard guard(dump);
   try {
     run_to_end({node_executable(), "dump", "--dir", snapshot / member, "--to", dump},
                "reading " + member + "/db", "");
   } catch (const Failure& failure) {
     fail_damaged_snapshot(snapshot, failure.error.message);
   }
-  remove_file(dump);
 }
 
 void verify_without_checksums(const fs::path& snapshot, const json::object& manifest) {

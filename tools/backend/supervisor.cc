@@ -63,6 +63,7 @@ class Supervisor final : public BackendHost {
   Children& children() override { return children_; }
   bool is_ready() const override { return ready_; }
   bool is_stopping() const override { return shutdown_.has_begun(); }
+  bool is_resetting() const override { return reset_.has_value(); }
   bool poll_input() override;
 
   void open();
@@ -154,7 +155,7 @@ int Supervisor::run() {
 std::optional<SupervisorOptions> Supervisor::finish_reset() const {
   if (!reset_) return std::nullopt;
   SupervisorOptions next = options_;
-  next.description = restore_snapshot_files(options_.directory, text_in(*reset_, "name"));
+  next.description = restore_staged_files(options_.directory, text_in(*reset_, "name"));
   next.without.clear();
   for (const json::value& node : array_in(*reset_, "without")) next.without.push_back(plain(node));
   if (gateway_) next.winrm = gateway_->endpoint();
@@ -326,6 +327,7 @@ json::object Supervisor::obey_about_snapshot(const std::string& verb, const json
     backend_->save_snapshot(text_in(command, "name"));
     return {};
   }
+  stage_snapshot_files(options_.directory, text_in(command, "name"));
   remove_file(options_.directory.endpoints_file());  // The client waits for the next one.
   if (!options_.ready_file.empty()) remove_file(options_.ready_file);
   reset_ = command;
@@ -435,6 +437,7 @@ void Supervisor::close_down() {
   remove_file(options_.directory.processes_file());
   remove_file(options_.directory.path() / "control.sock");
   Registry(state_directory()).forget(options_.directory.path());
+  fs::remove_all(staged_restore(options_.directory));  // A reset may have been canceled.
   if (options_.description.is_virtual) fs::remove_all(snapshots_folder(options_.directory));
   say("all processes have ended");
 }

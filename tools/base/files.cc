@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -77,6 +78,7 @@ void replace_file(const fs::path& path, std::string_view content) {
   const int file =
       ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
   if (file < 0) fail_errno("Creating " + draft.string() + " failed", kCheckDisk);
+  DraftGuard guard(draft);
   write_all(file, content, draft);
   if (syncs_files && ::fsync(file) != 0) {
     ::close(file);
@@ -86,6 +88,7 @@ void replace_file(const fs::path& path, std::string_view content) {
   if (::rename(draft.c_str(), path.c_str()) != 0) {
     fail_errno("Replacing " + path.string() + " failed", kCheckDisk);
   }
+  guard.keep();
 }
 
 void stop_syncing_files() {

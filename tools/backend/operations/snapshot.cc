@@ -15,6 +15,7 @@
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/snapshot_manifest.h"
+#include "tools/base/draft.h"
 
 namespace failsim::cli {
 namespace {
@@ -167,6 +168,7 @@ json::object save_snapshot(Client& client, const std::string& name) {
   }
   manifest["stopped"] = std::move(stopped);
   if (has_marks) manifest["has_marks"] = true;
+  const DraftGuard guard(snapshot_draft(directory, name));
   copy_databases(client, name, has_marks);
   commit_snapshot_draft(directory, name, manifest);
   return snapshot_row(name, manifest);
@@ -179,7 +181,8 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
   const ProcessMark supervisor = require_running_without_recording(client).supervisor;
   command_supervisor(
       directory,
-      {{"command", "snapshot-reset"}, {"name", name}, {"without", array_in(manifest, "stopped")}});
+      {{"command", "snapshot-reset"}, {"name", name}, {"without", array_in(manifest, "stopped")}},
+      kCopyLimit);
   const auto is_ready = [&directory] { return fs::exists(directory.endpoints_file()); };
   poll_until_true(kCopyLimit, [&] { return is_ready() || !is_alive(supervisor); });
   if (!is_ready()) {

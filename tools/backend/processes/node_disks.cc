@@ -8,6 +8,7 @@
 #include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/store_dump.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -42,6 +43,7 @@ enum class Tables { kShared, kCopied };
 
 void copy_database(const fs::path& from, const fs::path& to, Tables tables) {
   fs::remove_all(to);
+  DraftGuard guard(to);
   make_directories(to / "db");
   for (const fs::path& file : fs::directory_iterator(from / "db")) {
     const fs::path copy = to / "db" / file.filename();
@@ -50,6 +52,7 @@ void copy_database(const fs::path& from, const fs::path& to, Tables tables) {
     if (links) fs::create_hard_link(file, copy, cannot_link);
     if (!links || cannot_link) fs::copy_file(file, copy);
   }
+  guard.keep();
 }
 
 // Returns the last process of the node that has joined the cluster, as far as this database knows.
@@ -168,6 +171,7 @@ void NodeDisks::begin(const fault::Order& order, NodeId node) const {
     }
     const fs::path next = folder(node, kNextDisk);
     fs::remove_all(next);
+    const DraftGuard guard(next);
     make_directories(next);
     prepare_replacement(node, next);
     replace_file(folder(node, kBlankMarker), "");

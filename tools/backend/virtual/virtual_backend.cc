@@ -90,7 +90,6 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   std::map<NodeId, std::unique_ptr<SimulatedNode>> nodes_;
   std::unique_ptr<Probe> probe_;
   bool have_processes_changed_ = false;
-  bool is_restoring_ = false;
 };
 
 VirtualBackend::VirtualBackend(BackendHost& host, std::shared_ptr<AcrossResets> kept)
@@ -259,7 +258,8 @@ std::vector<RunningChild> VirtualBackend::running() const {
 void VirtualBackend::stop() {
   kept_->is_paused = clock_.is_paused();
   world_.note(action_note(incident::Action::Kind::kStopCluster));
-  if (const auto error = is_restoring_ ? std::nullopt : evidence_.save()) host_.say(error->message);
+  if (const auto error = host_.is_resetting() ? std::nullopt : evidence_.save())
+    host_.say(error->message);
   nodes_.clear();
 }
 
@@ -368,7 +368,6 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
     fail(Code::kInvalidState, "A program in virtual time cannot reset its cluster to a snapshot.",
          "Run it with --on processes.");
   }
-  is_restoring_ = name == "snapshot-reset";
   return std::nullopt;
 }
 

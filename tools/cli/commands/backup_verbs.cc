@@ -6,6 +6,7 @@
 #include "tools/backend/operations/members.h"
 #include "tools/backend/operations/store_content.h"
 #include "tools/backend/snapshot_files.h"
+#include "tools/base/draft.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -55,10 +56,10 @@ int restore_backup(Context& context, const Arguments& arguments) {
   Recovered database = backup.value().recovered();
   const ComputerRecords computers = take_backup_rows(database);
   const NodeId node = node_to_restore(directory, database);
+  const DraftGuard guard(directory.backup_file());
   replace_file(directory.backup_file(),
                encode_recording_start(backup.value().config(), database, 0));
   start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
-  remove_file(directory.backup_file());
   wait_for_known_leader(context.client(), node);
   follow_members(context.client());
   replace_computer_records(directory, computers);
