@@ -128,10 +128,12 @@ void CsvTable::find_kind(const std::vector<ColumnChoice>& choices) {
   for (const std::string& title : records_.header().cells) {
     const ColumnName* name = known_column(title).name;
     const ColumnChoice* choice = choice_of(title, choices);
-    if (name == nullptr && choice != nullptr && choice->field->of_vms)
+    if (choice != nullptr && choice->field->of_vms) {
       all.insert(choice->field->column);
+    } else if (name != nullptr) {
+      all.insert(name->column);
+    }
     if (name == nullptr) continue;
-    all.insert(name->column);
     // Nodes may have an Id and an Owner, too, and a list of VMs may name their cluster and site.
     const bool is_shared = name->column == Column::kId || name->column == Column::kCluster ||
                            name->column == Column::kSite || name->word == "owner";
@@ -290,8 +292,8 @@ void CsvTable::choose_column(Column column, const ColumnEvidence& evidence) {
     warn(choice + ", instead of " + quoted_title(index) + ", " + std::string(reason) + ".",
          "If that is wrong, add " + option_for(*field, index) + ".");
   }
-  if (column == Column::kHost && used.is_vague && decision.rejected.empty() &&
-      evidence.nodes.empty()) {
+  if (column == Column::kHost && decision.rejected.empty() && evidence.nodes.empty() &&
+      std::ranges::all_of(candidates, &ColumnCandidate::is_vague)) {
     warn(choice + ".", "If another column has the host, add --column host=COLUMN.");
   }
 }
@@ -300,6 +302,7 @@ void CsvTable::refuse_ambiguous(const CsvField& field,
                                 const std::vector<const ColumnCandidate*>& all) {
   std::set<std::string> words;
   std::string titles;
+  const ColumnCandidate* const example = std::ranges::min(all, {}, &ColumnCandidate::is_vague);
   for (const ColumnCandidate* one : all) {
     if (!words.insert(samples_[one->index].word).second) return refuse_namesake(one->index);
     titles += (one == all.front() ? "" : one == all.back() ? " and " : ", ");
@@ -308,7 +311,7 @@ void CsvTable::refuse_ambiguous(const CsvField& field,
   problem_ = {
       {records_.header().line, 1},
       "The columns " + titles + " differ, and each could be " + std::string(field.meaning) + ".",
-      "Choose one with an option like " + option_for(field, all.front()->index) +
+      "Choose one with an option like " + option_for(field, example->index) +
           ", or keep only one in the file."};
 }
 

@@ -59,7 +59,7 @@ TEST_F(CsvChoice, PrefersASpecificNameAndSaysSo) {
                        "host=Owner."});
   expect_in_any_order({vm_, host_, {"RAM GB", "1", "2"}, {"MemoryStartupGB", "4", "8"}},
                       {sql_, "--column 'memory=RAM GB'"});
-  expect_in_any_order({{"Name", "Owner", "Owner"}, vm_, host_, memory_}, {sql_, "vm=Name"});
+  expect_in_any_order({{"Name", "Ann", "Bob"}, vm_, host_, memory_}, {sql_, "vm=Name"});
 }
 
 TEST_F(CsvChoice, PrefersTheValuesToTheName) {
@@ -80,7 +80,7 @@ TEST_F(CsvChoice, AsksWithoutEvidence) {
   expect_in_any_order({vm_, memory_, host_, {"HostName", "www", "db"}},
                       {"f:1:1: The columns \"Host\" and \"HostName\" differ, and each could be a "
                        "VM's host. Choose one with an option like --column host=Host,"});
-  expect_in_any_order({vm_, memory_, owner_, {"Host", "", ""}}, {"each could be a VM's host"});
+  expect_in_any_order({vm_, memory_, owner_, {"Host", "", ""}}, {"like --column host=Host,"});
   expect_in_any_order({vm_, host_, memory_, {"RAM GB", "4", "64"}}, {"--column memory=MemoryGB"});
   expect_in_any_order({vm_, host_, memory_, {"Status", "On", "On"}, {"Power", "On", "Off"}},
                       {"each could be a VM's state"});
