@@ -145,6 +145,7 @@ int format(const FormatOptions& options) {
 int dump(const DumpOptions& options) {
   const auto content = RocksStore::look(store_path(options.directory));
   if (!content) return refuse(content.error());
+  if (content.value().damage) return refuse(*content.value().damage);
   const StoreIdentity& identity = content.value().identity;
   MemberConfig config;
   config.self = identity.node;

@@ -233,6 +233,32 @@ Result<std::unique_ptr<rocksdb::DB>> open_database(const std::string& path,
   return failed("open", path, status);
 }
 
+// Neither mode takes the lock or writes to the directory. RocksDB defines its read-only mode only
+// for a database without a writer. The secondary mode allows a writer, but skips the files that the
+// writer deletes while the database is being opened, so such an attempt is rejected here.
+Result<std::unique_ptr<rocksdb::DB>> open_for_reading(const std::string& path,
+                                                      rocksdb::Options options, bool is_live) {
+  std::vector<std::string> files;
+  rocksdb::Status status = options.env->GetChildren(path, &files);
+  if (!status.ok()) return failed("list", path, status);
+  options.max_open_files = -1;  // A table that is open stays readable after its deletion.
+  rocksdb::DB* opened = nullptr;
+  // A secondary instance needs a directory only for an info log, which `options` replaces.
+  status = is_live ? rocksdb::DB::OpenAsSecondary(options, path, "", &opened)
+                   : rocksdb::DB::OpenForReadOnly(options, path, &opened);
+  std::unique_ptr<rocksdb::DB> db(opened);
+  if (status.IsCorruption()) return damaged_store(path, status.ToString());
+  if (!status.ok()) return failed("read", path, status);
+  const auto is_deleted_data = [&](const std::string& file) {
+    return (file.ends_with(".log") || file.ends_with(".sst")) &&
+           !options.env->FileExists(path + "/" + file).ok();
+  };
+  if (std::ranges::none_of(files, is_deleted_data)) return db;
+  return Error{Code::kClusterBusy,
+               "The cluster database in " + path + " changes too quickly to be read.",
+               "Try again."};
+}
+
 std::string record_of(const StoreIdentity& identity) {
   pb::StoreRecord record;
   record.set_format(kFormat);
@@ -413,29 +439,32 @@ std::optional<Error> RocksStore::inherit_starts(const std::string& path, const R
   return store.value()->commit(batch, true);
 }
 
-// While files of a store come and go under it, the reader may find one missing, or a list of
-// others.
+// An attempt counts only if no process has opened or closed the database meanwhile.
 Result<StoreContent> RocksStore::look(const std::string& path) {
   constexpr int kAttempts = 200;
   for (int attempt = 1;; ++attempt) {
-    Result<StoreContent> found = look_once(path);
-    if (found || attempt == kAttempts || !is_in_use(path)) return found;
+    const bool was_in_use = is_in_use(path);
+    Result<StoreContent> found = look_once(path, was_in_use);
+    const bool is_final = was_in_use ? found.ok() : !is_in_use(path);
+    if (is_final || attempt == kAttempts) return found;
   }
 }
 
-Result<StoreContent> RocksStore::look_once(const std::string& path) {
+Result<StoreContent> RocksStore::look_once(const std::string& path, bool is_live) {
   rocksdb::Options options = options_for({});
-  // Whoever writes it may be in the middle of a record.
-  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
   if (!options.env->FileExists(path + "/CURRENT").ok()) return not_formatted(path);
-  rocksdb::DB* opened = nullptr;
-  const rocksdb::Status status = rocksdb::DB::OpenForReadOnly(options, path, &opened);
-  if (!status.ok()) return failed("read", path, status);
-  RocksStore store(path, std::unique_ptr<rocksdb::DB>(opened));
-  if (auto error = store.load_identity()) return *error;
+  if (auto error = check_file_list(path, options.env)) return *error;
+  // RocksDB would take damage for the end of the write-ahead log, and return older data silently.
+  std::optional<Error> damage = prepare_recovery(path, &options);
+  if (damage && is_live) return *damage;
+  options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
+  Result<std::unique_ptr<rocksdb::DB>> db = open_for_reading(path, options, is_live);
+  if (!db) return db.error();
+  RocksStore store(path, db.take());
+  if (auto error = store.load_identity()) return damage.value_or(*error);
   Result<Recovered> recovered = store.read();
-  if (!recovered) return recovered.error();
-  return StoreContent{store.identity(), recovered.take()};
+  if (!recovered) return damage.value_or(recovered.error());
+  return StoreContent{store.identity(), recovered.take(), std::move(damage)};
 }
 
 RocksStore::RocksStore(std::string path, std::unique_ptr<rocksdb::DB> db)

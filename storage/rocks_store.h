@@ -45,12 +45,14 @@ struct RocksStoreOptions {
 struct StoreContent {
   StoreIdentity identity;
   Recovered recovered;
+  // If the write-ahead log is damaged, `recovered` has only what precedes the damage.
+  std::optional<Error> damage = {};
 };
 
 class RocksStore : public Store {
  public:
-  // Reads it and changes nothing, also while another process has it open: then as it was a moment
-  // ago.
+  // Reads the database without changing its directory. If another process has the database open,
+  // the result is its content at some moment during the call.
   static Result<StoreContent> look(const std::string& path);
 
   // Writes the identity into a new store (`starts` is ignored: none yet); the directory is created
@@ -79,7 +81,7 @@ class RocksStore : public Store {
 
   static Result<std::unique_ptr<RocksStore>> open_uncounted(const std::string& path,
                                                             const RocksStoreOptions& options);
-  static Result<StoreContent> look_once(const std::string& path);
+  static Result<StoreContent> look_once(const std::string& path, bool is_live);
   std::optional<Error> load_identity();
   std::optional<Error> take_over();
   Result<Recovered> read();

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <memory>
 #include <ostream>
+#include <set>
 #include <string>
 
 #include <fcntl.h>
@@ -233,6 +234,13 @@ TEST(AStoreInUse, IsReadWhileItIsWritten) {
   for (int i = 0; i < 300; ++i) {
     const auto content = RocksStore::look(path);
     ASSERT_TRUE(content.ok()) << "time " << i << ": " << content.error().message;
+    // A write-ahead log that the reader has missed would leave a gap in these numbers.
+    std::set<std::size_t> numbers;
+    for (const RowChange& row : content.value().recovered.rows) {
+      if (row.key.starts_with("ring/")) numbers.insert(std::stoul(row.value.value_or("")));
+    }
+    if (numbers.empty()) continue;
+    EXPECT_EQ(*numbers.rbegin() - *numbers.begin() + 1, numbers.size()) << "time " << i;
   }
   writer.kill_after(1);
 }

@@ -228,6 +228,28 @@ TEST_F(RocksStoreTest, ShowsThatALogFileWasRemoved) {
   EXPECT_TRUE(claims_everything(*open())) << "The original still has its log file.";
 }
 
+TEST_F(RocksStoreTest, ALookReportsDamageAndRepairsNothing) {
+  const History history = synced_history(5);
+  const std::string copy = directory_ / "copy";
+  write_and_copy(history, copy);
+  const std::string log = log_file(copy);
+  std::string bytes = content_of(log);
+
+  bytes.pop_back();
+  set_content(log, bytes);
+  const auto torn = RocksStore::look(copy);
+  ASSERT_TRUE(torn.ok()) << torn.error().message;
+  EXPECT_FALSE(torn.value().damage);
+  EXPECT_EQ(text_of(torn.value().recovered), history.texts[4]);
+  EXPECT_EQ(content_of(log), bytes);
+
+  bytes[bytes.size() / 2] ^= 0x20;
+  set_content(log, bytes);
+  const auto flipped = RocksStore::look(copy);
+  ASSERT_TRUE(flipped.ok()) << flipped.error().message;
+  EXPECT_EQ(flipped.value().damage.value_or(Error()).code, Code::kInvalidData);
+}
+
 TEST_F(RocksStoreTest, RefusesAFlippedByteBeforeTheLastRecordOfTheLog) {
   const History history = synced_history(5);
   const std::string copy = directory_ / "copy";

@@ -25,7 +25,10 @@ int main(int argc, char** argv) {
   }
   failsim::DurableBatch rows;
   rows.rows = {{"vm/web", std::string(50'000, 'x')}};
-  while (is_endless) {
+  rows.rows.emplace_back();
+  // The rows "ring/" always have the numbers of the last 256 batches.
+  for (int number = 0; is_endless; ++number) {
+    rows.rows.back() = {"ring/" + std::to_string(number % 256), std::to_string(number)};
     if (opened.value()->write(rows)) return 1;
   }
   ::pause();
