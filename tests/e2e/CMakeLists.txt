@@ -46,6 +46,7 @@ add_executable(e2e_test
   run_clock_test.cc
   snapshot_test.cc
   store_test.cc
+  stored_vm_test.cc
   stranger_test.cc
   sweep_checks_test.cc
   sweep_faults_test.cc

@@ -199,7 +199,7 @@ TEST_F(NoCluster, TheDemoTellsItsStoryAndLeavesNothing) {
   const Outcome demo = run_program({FAILSIM_PROGRAM, "demo"});
   EXPECT_EQ(demo.exit, 0) << demo.out << demo.err;
   for (const char* phase : {"web: Setup", "web: Data Transfer", "web: Move", "db: Canceled",
-                            "node-3: killed", "nothing is left running"}) {
+                            "node-3: killed", "5 (Failure)", "nothing is left running"}) {
     EXPECT_NE(demo.out.find(phase), std::string::npos) << phase << " in\n" << demo.out;
   }
   EXPECT_EQ(run_program({FAILSIM_PROGRAM, "ps", "--output", "json"}).out, "[]\n");

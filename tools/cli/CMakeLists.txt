@@ -26,6 +26,7 @@ add_library(failsim_cli STATIC
   scenario_runs.cc
   side_by_side.cc
   status_text.cc
+  stored_vm.cc
   sweep_options.cc
   targets.cc
   verb.cc

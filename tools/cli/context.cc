@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iostream>
+#include <map>
 
 #include <unistd.h>
 
@@ -37,6 +38,19 @@ fs::path directory_named(const std::string& name, const std::vector<RunningClust
        "List running clusters: failsim ps");
 }
 
+// Only clusters in their default directories can be found.
+std::optional<ClusterDirectory> last_stopped_cluster() {
+  std::map<fs::file_time_type, ClusterDirectory> clusters;
+  std::error_code absent;
+  for (const fs::directory_entry& entry : fs::directory_iterator(state_directory(), absent)) {
+    const ClusterDirectory directory(entry.path());
+    if (!fs::exists(directory.cluster_file(), absent)) continue;
+    for (const fs::path& log : {directory.supervisor_log(), directory.node_log(1)})
+      clusters.emplace(fs::last_write_time(log, absent), directory);
+  }
+  return clusters.empty() ? std::nullopt : std::optional(clusters.rbegin()->second);
+}
+
 // A script that captures any output, or runs in the background, must never wait for an answer.
 bool is_interactive() {
   return ::isatty(STDOUT_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1 &&
@@ -66,8 +80,20 @@ ClusterDirectory Context::directory() const {
              "Choose one with --cluster or --dir.");
 }
 
+ClusterDirectory Context::directory_or_last_stopped() {
+  const bool has_choice = !options_.directory.empty() || !options_.cluster.empty() ||
+                          !Registry(state_directory()).running().empty();
+  const auto stopped = has_choice ? std::nullopt : last_stopped_cluster();
+  if (!stopped) return directory();
+  output_.message("No cluster is running. This is the one in " + stopped->path().string() + ".");
+  return *stopped;
+}
+
 ClusterDescription Context::description() const {
-  const ClusterDirectory chosen = directory();
+  return description_of(directory());
+}
+
+ClusterDescription description_of(const ClusterDirectory& chosen) {
   const std::optional<ClusterDescription> found = chosen.description();
   if (!found) {
     fail(Code::kNotFound, "There is no cluster in " + chosen.path().string() + ".",

@@ -31,7 +31,9 @@ class Context {
 
   // The cluster meant by --dir, --cluster or FAILSIM_CLUSTER, else the only one running.
   ClusterDirectory directory() const;
-  // The same with its description; a Failure if the directory holds no cluster.
+  // If no cluster is chosen and none runs, this returns the one that stopped last, and says so.
+  ClusterDirectory directory_or_last_stopped();
+  // Returns the description of directory().
   ClusterDescription description() const;
   // Returns the default names if there is no cluster, so that bad arguments are reported first.
   ClusterNames names() const;
@@ -46,6 +48,9 @@ class Context {
   Output output_;
   std::optional<Client> client_;
 };
+
+// Throws a Failure if the directory contains no cluster.
+ClusterDescription description_of(const ClusterDirectory& chosen);
 
 // Where `up` keeps a cluster of this name unless --dir says otherwise.
 fs::path default_directory(const std::string& cluster_name);

@@ -1,19 +1,23 @@
 #include "tools/cli/demo.h"
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
 #include <iostream>
+#include <sstream>
 #include <thread>
 
 #include <unistd.h>
 
 #include "cluster/base/units.h"
+#include "cluster/migration/migration_state.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/launcher.h"
 #include "tools/backend/tie.h"
 #include "tools/cli/migration_account.h"
+#include "tools/cli/stored_vm.h"
 
 namespace failsim::cli {
 namespace {
@@ -62,6 +66,7 @@ class Demo {
   std::string migrate_one();
   std::string cancel_one();
   std::string kill_target();
+  void show_stored_failure();
   std::string kill_owner();
   std::string restart_node();
   std::string take_all_down();
@@ -209,9 +214,31 @@ std::string Demo::kill_target() {
   const auto [strike, migration] = follow_struck_migration(*client_, aimed, "web", job, progress_);
   require(migration_exit(migration) == kExitOnSource, "the migration failed, and web is on node-1");
   require(number_in(object_in(vm("web"), "guest"), "boot_id") == boot, "web was not booted again");
+  show_stored_failure();
   FaultInjector(*client_, "failsim demo", 0).heal(strike.fault.id);
   wait_until_up(*client_, "node-2");
   return "Failure; web stayed on node-1, and node-2 is Up again";
+}
+
+// The target node is still dead, so its database shows the last state that reached it.
+void Demo::show_stored_failure() {
+  json::array rows;
+  const auto is_current = [](const json::value& value) {
+    const json::object& row = value.as_object();
+    if (!is_null_in(row, "error")) fail(error_from_json(object_in(row, "error")));
+    return text_in(row, "node") == "node-2" ||
+           (text_in(row, "owner_node") == "node-1" &&
+            enum_value_in(row, "migration_state") ==
+                static_cast<std::uint64_t>(MigrationState::kFailure));
+  };
+  const bool is_stored = poll_until_true(*client_, client_->limit(), [&] {
+    rows = stored_vm_rows(directory_, "web");
+    return std::ranges::all_of(rows, is_current);
+  });
+  progress_.phase("$ failsim vm show web --stored");
+  std::istringstream table(stored_vm_table(rows));
+  for (std::string line; std::getline(table, line);) progress_.phase(line);
+  require(is_stored, "node-1 and node-3 have stored the owner node-1 and MigrationState 5");
 }
 
 std::string Demo::migrate_one() {

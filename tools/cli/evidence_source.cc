@@ -2,26 +2,12 @@
 
 #include "cluster/base/units.h"
 #include "node/incident/evidence_json.h"
-#include "tools/backend/client/registry.h"
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/virtual/virtual_run.h"
 
 namespace failsim::cli {
 namespace {
-
-// Only clusters in their default directories can be found.
-std::optional<ClusterDirectory> last_stopped_cluster() {
-  std::map<fs::file_time_type, ClusterDirectory> clusters;
-  std::error_code absent;
-  for (const fs::directory_entry& entry : fs::directory_iterator(state_directory(), absent)) {
-    const ClusterDirectory directory(entry.path());
-    if (!fs::exists(directory.cluster_file(), absent)) continue;
-    for (const fs::path& log : {directory.supervisor_log(), directory.node_log(1)})
-      clusters.emplace(fs::last_write_time(log, absent), directory);
-  }
-  return clusters.empty() ? std::nullopt : std::optional(clusters.rbegin()->second);
-}
 
 // `explore` keeps a run as a scenario, whose simulation is the same every time.
 incident::Evidence simulated_evidence(Context& context, const fs::path& file) {
@@ -52,14 +38,7 @@ fs::path only_evidence_of_sweep(const fs::path& folder) {
 }  // namespace
 
 incident::Evidence chosen_evidence(Context& context) {
-  const bool has_choice = !context.options().directory.empty() ||
-                          !context.options().cluster.empty() ||
-                          !Registry(state_directory()).running().empty();
-  const auto stopped = has_choice ? std::nullopt : last_stopped_cluster();
-  if (!stopped) return cluster_evidence(context.directory());
-  context.output().message("No cluster is running. This is the one in " + stopped->path().string() +
-                           ".");
-  return cluster_evidence(*stopped);
+  return cluster_evidence(context.directory_or_last_stopped());
 }
 
 incident::Evidence evidence_in(Context& context, const fs::path& path) {

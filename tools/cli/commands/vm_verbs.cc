@@ -7,6 +7,7 @@
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/cli/listing.h"
+#include "tools/cli/stored_vm.h"
 #include "tools/cli/verb.h"
 #include "tools/cli/vm_table.h"
 
@@ -68,6 +69,10 @@ int create(Context& context, const Arguments& arguments) {
 }
 
 int show_vm(Context& context, const Arguments& arguments) {
+  if (arguments.flag("--stored")) {
+    show_stored_vm(context, arguments.text("NAME"));
+    return 0;
+  }
   print_with_problems(context, vm_details(), "vm",
                       context.client().get(vm_target(arguments.text("NAME"))).as_object());
   return 0;
@@ -144,8 +149,10 @@ std::vector<Verb> vm_verbs() {
                 "  failsim vm list --where \"memory_bytes >= '8GB'\" -o csv\n"),
       {"vm show",
        "Show a VM and the state of its guest",
-       {name},
-       "  failsim vm show web\n",
+       {name, flag("--stored",
+                   "Show the owner, `MigrationState` and Raft log position in each node's own copy "
+                   "of the cluster database, even if the node or the cluster has stopped")},
+       "  failsim vm show web\n  failsim vm show web --stored\n",
        show_vm},
       method("start", "Start a VM, from its saved state if it has one", "runs."),
       method("save", "Save a VM's state and turn it off", "is saved."),
