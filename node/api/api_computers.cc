@@ -21,6 +21,7 @@ boost::json::object computer_json(const pb::Node& row, const ComputerStatus& sta
           {"is_unreachable", is_silent},
           {"is_changing", status.is_changing},
           {"is_shutdown_scheduled", status.is_shutdown_scheduled},
+          {"is_shutdown_postponed", status.is_shutdown_postponed},
           {"booted",
            status.booted_ns == 0 ? nullptr : boost::json::value(rfc3339_utc(status.booted_ns))}};
 }

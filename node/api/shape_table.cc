@@ -327,6 +327,8 @@ std::vector<HttpShape> computer_shapes() {
         {"is_unreachable: boolean", "True if the node is Down although its service runs."},
         {"is_changing: boolean", "True during a boot, a shutdown or a start of the service."},
         {"is_shutdown_scheduled: boolean", "True if a shutdown is scheduled."},
+        {"is_shutdown_postponed: boolean",
+         "True if a shutdown waits because the quorum needs the node."},
         {"booted", or_null(kTime), "The time of the last boot."},
         {"node: Node?", "The node, if the request has nodes=true."}}},
       {"Record",

@@ -36,8 +36,9 @@ struct ComputerStatus {
   bool answers_ping = false;
   bool is_shutdown_scheduled = false;
   bool is_changing = false;    // A boot, a shutdown or a start of the service has not finished.
-  bool is_stuck = false;       // A fault keeps that change from finishing.
+  bool is_stuck = false;       // A fault or the quorum keeps that change from finishing.
   std::int64_t booted_ns = 0;  // This is the Unix time at which the process started, or 0.
+  bool is_shutdown_postponed = false;  // The shutdown is due, but the quorum needs the node.
 };
 
 // A computer without an entry is off.

@@ -10,6 +10,7 @@ namespace {
 using fault::Effect;
 
 constexpr Duration kMachinePoll = 10 * kMillisecond;
+constexpr Duration kQuorumPoll = 500 * kMillisecond;
 
 }  // namespace
 
@@ -53,7 +54,10 @@ ComputerStatus Power::status(NodeId node) const {
   }
   status.is_shutdown_scheduled = computer.scheduled_at != kNever;
   status.is_changing = computer.step != Step::kNone && status.state != ComputerState::kOff;
-  status.is_stuck = computer.is_stuck() && machines_.now() >= computer.due;
+  status.is_shutdown_postponed =
+      computer.is_postponed && (status.is_shutdown_scheduled || computer.step == Step::kPrepare);
+  status.is_stuck = (computer.is_stuck() && machines_.now() >= computer.due) ||
+                    (computer.is_postponed && computer.step == Step::kPrepare);
   return status;
 }
 
@@ -94,6 +98,7 @@ std::optional<Error> Power::shut_down(NodeId node, const Shutdown& shutdown) {
                  "Cancel it with: failsim node cancel-shutdown " + name};
   }
   computer.shutdown = shutdown;
+  computer.is_postponed = false;
   computer.scheduled_at = machines_.now() + shutdown.delay.value_or(0);
   advance();
   return std::nullopt;
@@ -177,12 +182,7 @@ void Power::end_fault(NodeId node, const fault::Order& order) {
 void Power::advance() {
   Time next = kNever;
   for (auto& [node, computer] : computers_) {
-    if (current(node).scheduled_at <= machines_.now()) {
-      computer.scheduled_at = kNever;
-      read_times(node, computer);
-      machines_.shutdown_began(node, computer.shutdown.restarts);
-      go_to(computer, Step::kPrepare, computer.shutdown.delay ? computer.reboot_time / 20 : 0);
-    }
+    if (current(node).scheduled_at <= machines_.now()) begin_shutdown(node, computer);
     while (computer.due <= machines_.now() && !computer.is_stuck() && take_step(node, computer)) {
     }
     next = std::min(next, computer.scheduled_at);
@@ -194,6 +194,35 @@ void Power::advance() {
     }
   }
   machines_.power_changed(next);
+}
+
+// Before a shutdown begins, the computers that are shutting down count as gone. After the drain,
+// only those that are past this check do, so that two shutdowns never wait for each other.
+bool Power::must_postpone(NodeId node, const Computer& computer) const {
+  if (!computer.shutdown.delay || !computer.shutdown.protects_quorum) return false;
+  const bool is_drained = computer.step == Step::kPrepare;
+  const Votes votes = machines_.votes();
+  if (!is_drained && votes.has_heir && !is_witness(node)) return false;
+  const auto stays = [&](NodeId member) {
+    if (!machines_.service_of(member)) return false;
+    const auto found = computers_.find(member);
+    if (found == computers_.end() || is_outdated(member, found->second)) return true;
+    return !found->second.is_shutting_down() ||
+           (is_drained && found->second.step == Step::kPrepare);
+  };
+  const auto runs = [this](NodeId member) { return machines_.service_of(member).has_value(); };
+  // A cluster that has no quorum cannot lose it.
+  return runs(node) && votes.has_majority(runs) &&
+         !votes.has_majority([&](NodeId member) { return member != node && stays(member); });
+}
+
+void Power::begin_shutdown(NodeId node, Computer& computer) {
+  computer.is_postponed = must_postpone(node, computer);
+  computer.scheduled_at = computer.is_postponed ? machines_.now() + kQuorumPoll : kNever;
+  if (computer.is_postponed) return;
+  read_times(node, computer);
+  machines_.shutdown_began(node, computer.shutdown.restarts);
+  go_to(computer, Step::kPrepare, computer.shutdown.delay ? computer.reboot_time / 20 : 0);
 }
 
 void Power::go_to(Computer& computer, Step step, Duration after) const {
@@ -212,6 +241,11 @@ bool Power::take_step(NodeId node, Computer& computer) {
       return false;
     case Step::kPrepare:
       if (!machines_.prepare_shutdown(node, computer.shutdown.delay.has_value())) return false;
+      computer.is_postponed = must_postpone(node, computer);
+      if (computer.is_postponed) {
+        go_to(computer, Step::kPrepare, kQuorumPoll);
+        return false;
+      }
       go_to(computer, Step::kEndProcess);
       if (computer.is_stuck()) machines_.stop_service(node);
       break;

@@ -10,6 +10,10 @@
 //   0.2 T   The Cluster service starts, and its node is Joining for the last of this time.
 //
 // If something else ends or starts the process meanwhile, the remaining steps are dropped.
+//
+// The cluster can change between the request for a shutdown and its end. A shutdown that protects
+// the quorum therefore waits while the quorum needs its node: before the first step, and again
+// before the process ends.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +25,7 @@
 #include "cluster/base/time.h"
 #include "cluster/fault/order.h"
 #include "node/power/computer_status.h"
+#include "node/power/votes.h"
 
 namespace failsim::node {
 
@@ -36,6 +41,7 @@ class PoweredMachines {
   virtual std::optional<std::uint32_t> service_of(NodeId node) const = 0;
   virtual Duration reboot_time() const = 0;
   virtual bool has_automatic_service(NodeId node) const = 0;
+  virtual Votes votes() const = 0;
 
   virtual void start_process(NodeId node, bool with_service) = 0;
   virtual void end_process(NodeId node) = 0;
@@ -56,6 +62,8 @@ class Power {
     bool restarts = false;
     // Without a delay, the caller has drained the node, and the first two steps are cut short.
     std::optional<Duration> delay = {};
+    // It applies only with a delay. Otherwise, the caller has just checked the quorum.
+    bool protects_quorum = false;
   };
 
   explicit Power(PoweredMachines& machines) : machines_(machines) {}
@@ -102,6 +110,7 @@ class Power {
         boot;  // The steps and the scheduled shutdown are for this process.
     Shutdown shutdown;
     Time scheduled_at = kNever;
+    bool is_postponed = false;  // The last check has found that the quorum needs the node.
     Duration reboot_time = 0;
     Duration added_time = 0;
     bool starts_service = true;
@@ -120,6 +129,9 @@ class Power {
   bool is_outdated(NodeId node, const Computer& computer) const;
   Computer& current(NodeId node);
   std::optional<Error> refusal_unless_on(NodeId node) const;
+  // Returns true if the shutdown has to wait, because it would end the quorum now.
+  bool must_postpone(NodeId node, const Computer& computer) const;
+  void begin_shutdown(NodeId node, Computer& computer);
   void go_to(Computer& computer, Step step, Duration after = 0) const;
   void read_times(NodeId node, Computer& computer) const;
   // Returns true if the computer has moved on to another step.

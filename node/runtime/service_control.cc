@@ -72,7 +72,8 @@ void ServiceControl::report() {
                        is_prepared_,
                        state.cluster_dword("RebootTime") * kMillisecond,
                        state.cluster_dword("SeparateClusterService") != 0,
-                       reported_.settings_as_of};
+                       reported_.settings_as_of,
+                       votes_in(state)};
   if (report == reported_) return;
   report.settings_as_of = {state.cluster().recovery_epoch(), state.cluster().last_event()};
   const std::optional<Error> error = write_service_report(directory_, report);

@@ -15,6 +15,7 @@
 #include "cluster/base/error.h"
 #include "cluster/base/time.h"
 #include "node/power/computer_status.h"
+#include "node/power/votes.h"
 
 namespace failsim::node {
 
@@ -43,6 +44,7 @@ struct ServiceReport {
   Duration reboot_time = 0;
   bool is_service_separate = false;
   std::pair<std::uint64_t, std::uint64_t> settings_as_of = {};  // a recovery epoch and an event
+  Votes votes = {};
 };
 
 // These take the node's directory. Reading returns nothing if the file is missing or unreadable.

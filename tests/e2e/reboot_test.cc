@@ -86,13 +86,37 @@ TEST_P(Reboots, AResetEndsEveryTimer) {
   succeed("node restart node-1 --delay 1h");
   expect_refused("node stop node-1 --delay 2h", 1, Code::kShutdownIsScheduled);
   succeed("fault inject reboot-slow node-2 by=1h --for 1h");
-  succeed("node restart node-2 --no-wait");
+  succeed("node restart node-2 --no-wait --force");
   await("node(node-2).computer == Booting");
   expect_refused("node restart node-3", 1, Code::kInvalidState);
   succeed("node stop node-3 --service --force");
   succeed("reset");
   for (const json::value& node : array("node list")) EXPECT_EQ(node.at("service"), "Running");
   expect_refused("node cancel-shutdown node-1", 1, Code::kNoShutdownInProgress);
+}
+
+TEST_P(Reboots, AScheduledShutdownDoesNotEndTheQuorum) {
+  up("--on " + GetParam());
+  succeed("node restart node-1 --delay 1h");
+  for (const std::string dynamic : {"1", "0"}) {
+    succeed("property set cluster DynamicQuorum " + dynamic);
+    expect_refused("node restart node-2 --delay 1h", 1, Code::kInvalidState);
+    EXPECT_NE(run("node stop node-2").err.find("cancel-shutdown node-1"), std::string::npos);
+  }
+  succeed("node cancel-shutdown node-1");
+
+  // The frozen node cannot drain, so it is still shutting down when the other node dies.
+  const std::string freeze = cli::plain(object("fault inject freeze node-2 --for 1h").at("id"));
+  succeed("node stop node-2 --no-wait");
+  succeed("node kill node-3");
+  succeed("fault heal " + freeze);
+  EXPECT_TRUE(poll_until_true([this] {
+    return run_text("node list").out.find("shutdown postponed") != std::string::npos;
+  }));
+  await("cluster.quorum");
+  EXPECT_EQ(computer(2).at("is_shutdown_postponed"), true);
+  succeed("node start node-3");
+  await("node(node-2).computer == Off and cluster.quorum");
 }
 
 TEST_P(Reboots, QuorumIsForcedWithoutARestartOfTheComputer) {

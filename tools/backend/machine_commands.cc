@@ -39,6 +39,7 @@ std::optional<Error> stop_machine(node::Power& power, NodeId node, const std::st
   if (verb == "shut-down") {
     node::Power::Shutdown shutdown{command.at("restarts").as_bool()};
     if (command.contains("delay_ns")) shutdown.delay = command.at("delay_ns").to_number<Duration>();
+    shutdown.protects_quorum = flag_in(command, "protects_quorum");
     return power.shut_down(node, shutdown);
   }
   if (verb != "cut-power") return unknown_command();

@@ -32,6 +32,10 @@ void wait_while_changing(Client& client, NodeId member, const std::function<bool
   while (!poll_until_true(client, std::chrono::seconds(1), is_over)) {
     if (client.clock().now() - moved_at < client.limit()) continue;
     const std::string name = client.directory().names().node(member);
+    if (status.is_shutdown_postponed) {
+      fail(Code::kTimeout, "The shutdown of " + name + " waits, because the quorum needs the node.",
+           "Start another node, or cut the power with: failsim node kill " + name);
+    }
     fail(Code::kTimeout,
          status.state == ComputerState::kBooting
              ? name + " has not finished booting, and does not answer."
@@ -89,6 +93,7 @@ void shut_down(Client& client, NodeId member, const node::Power::Shutdown& shutd
   json::object command = {
       {"command", "shut-down"}, {"node", node_name(member)}, {"restarts", shutdown.restarts}};
   if (shutdown.delay) command["delay_ns"] = *shutdown.delay;
+  command["protects_quorum"] = shutdown.protects_quorum;
   command_supervisor(directory, command);
   if (shutdown.delay || !process) return;
   unfreeze(directory, member);

@@ -188,6 +188,7 @@ void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
     }
     node["computer"] = status.state_name();
     node["service"] = status.service_state_name(&row);
+    if (status.is_shutdown_postponed) node["is_shutdown_postponed"] = true;
   }
 }
 

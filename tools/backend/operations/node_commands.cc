@@ -77,7 +77,8 @@ StoppedNode run_node_stop(Client& client, const request::Typed& command) {
   const std::string name = directory.names().canonical(command.words.front());
   const NodeId member = node_number(directory, name);
   const node::Power::Shutdown shutdown{command.verb == "node restart",
-                                       request::shutdown_delay(command).value()};
+                                       request::shutdown_delay(command).value(),
+                                       !command.has("--force")};
   const node::ComputerStatus status = computer_status(directory, member);
   const bool takes_part = status.state == node::ComputerState::kOn && status.service;
   StoppedNode stopped{process_of_node(directory, name).value_or(NodeProcess()).pid, ""};

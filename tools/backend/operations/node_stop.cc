@@ -19,12 +19,28 @@ std::string announcement_lock(NodeId member) {
   return "stopping-" + node_name(member);
 }
 
-std::set<NodeId> announced_stops(const ClusterDirectory& directory) {
+// Returns true if the shutdown may be far off, so that no command should wait for it.
+bool is_shutdown_pending(const node::ComputerStatus& status) {
+  return status.is_shutdown_scheduled || status.is_shutdown_postponed;
+}
+
+std::set<NodeId> shutdowns_in_progress(const ClusterDirectory& directory) {
   std::set<NodeId> members;
   for (const NodeId member : directory.members()) {
     const node::ComputerStatus status = computer_status(directory, member);
-    const bool is_leaving = status.state == node::ComputerState::kShuttingDown && status.service;
-    if (is_leaving || OperationLock::is_held(directory, announcement_lock(member)))
+    if (status.service && status.state == node::ComputerState::kShuttingDown &&
+        !is_shutdown_pending(status))
+      members.insert(member);
+  }
+  return members;
+}
+
+std::set<NodeId> announced_stops(const ClusterDirectory& directory) {
+  std::set<NodeId> members = shutdowns_in_progress(directory);
+  for (const NodeId member : directory.members()) {
+    const node::ComputerStatus status = computer_status(directory, member);
+    if ((status.service && is_shutdown_pending(status)) ||
+        OperationLock::is_held(directory, announcement_lock(member)))
       members.insert(member);
   }
   return members;
@@ -67,7 +83,8 @@ QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
                                   std::set<NodeId> leaving) {
   using enum QuorumAfterStop;
   const ClusterDirectory& directory = client.directory();
-  leaving.insert(node_number(directory, node));
+  const NodeId self = node_number(directory, node);
+  leaving.insert(self);
   // A cluster that has no quorum cannot lose it.
   const auto loses_majority = [&](const json::object& quorum) {
     return has_majority_without(directory, quorum, {}) &&
@@ -90,7 +107,11 @@ QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
       return loses_majority(quorum) ? kLost : kUnchanged;
     }
     if (!loses_majority(quorum)) return kUnchanged;
-    if (leaving.size() > 1) return kDependsOnOtherStops;
+    const auto is_in_progress = [&](NodeId member) {
+      return member != self && !is_shutdown_pending(computer_status(directory, member));
+    };
+    if (std::ranges::any_of(leaving, is_in_progress)) return kDependsOnOtherStops;
+    if (leaving.size() > 1) return kLost;
     // Dynamic quorum may be about to make the node dispensable.
     poll_until_true(client, client.limit(), [&client] { return has_noticed_exits(client); });
     wait_for_votes(client);
@@ -129,7 +150,13 @@ bool NodeStop::try_to_announce() {
   }
   Error error = refusal_.value();
   for (const NodeId other : announced) {
-    error.message += " " + client_.directory().names().node(other) + " is already being stopped.";
+    const std::string name = client_.directory().names().node(other);
+    if (!computer_status(client_.directory(), other).is_shutdown_scheduled) {
+      error.message += " " + name + " is already being stopped.";
+    } else if (name != node_) {
+      error.message += " " + name + " has a scheduled shutdown.";
+      error.next += " To cancel the shutdown: failsim node cancel-shutdown " + name;
+    }
   }
   fail(error);
 }
@@ -137,7 +164,9 @@ bool NodeStop::try_to_announce() {
 void NodeStop::finish(const std::function<void()>& stop) {
   if (!refusal_) return stop();
   const OperationLock lock(client_.directory(), kQuorumCheckLock);
-  if (quorum_after_stop(client_, node_, {}) == QuorumAfterStop::kLost) {
+  const std::set<NodeId> leaving = shutdowns_in_progress(client_.directory());
+  if (quorum_after_stop(client_, node_, {}) == QuorumAfterStop::kLost ||
+      (!leaving.empty() && quorum_after_stop(client_, node_, leaving) == QuorumAfterStop::kLost)) {
     fail(refusal_->code, refusal_->message + " Another member left after the stop had begun.",
          refusal_->next + " To undo the drain: failsim node resume " + node_);
   }

@@ -1,7 +1,8 @@
 // Keeps orderly stops of nodes from ending the quorum, also when several commands overlap.
 //
-// A stop is announced before its drain begins, and later stops count the node as gone. Stops that
-// the quorum can spare together drain in parallel. `node stop` and `upgrade` use this class.
+// A stop is announced before its drain begins, and later stops count the node as gone. They count a
+// node with a scheduled shutdown as gone, too. Stops that the quorum can spare together drain in
+// parallel. `node stop` and `upgrade` use this class.
 #pragma once
 
 #include <functional>

@@ -57,6 +57,7 @@ class ProcessComputers final : private node::PoweredMachines {
   std::optional<std::uint32_t> service_of(NodeId node) const override;
   Duration reboot_time() const override { return newest_report().reboot_time; }
   bool has_automatic_service(NodeId node) const override;
+  node::Votes votes() const override { return newest_report().votes; }
   void start_process(NodeId node, bool with_service) override;
   void end_process(NodeId node) override;
   void start_service(NodeId node) override { start_service(node, Start::kAsUsual); }

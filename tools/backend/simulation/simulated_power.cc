@@ -34,6 +34,11 @@ bool SimulatedPower::has_automatic_service(NodeId node) const {
          listener_->has_automatic_service(node);
 }
 
+node::Votes SimulatedPower::votes() const {
+  const Member* const furthest = world_.furthest();
+  return furthest == nullptr ? node::Votes() : node::votes_in(furthest->state());
+}
+
 void SimulatedPower::start_process(NodeId node, bool with_service) {
   with_service ? world_.start(node) : world_.power_on(node);
 }

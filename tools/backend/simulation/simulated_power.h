@@ -26,6 +26,7 @@ class SimulatedPower final : private node::PoweredMachines {
   std::optional<std::uint32_t> service_of(NodeId node) const override;
   Duration reboot_time() const override { return setting("RebootTime") * kMillisecond; }
   bool has_automatic_service(NodeId node) const override;
+  node::Votes votes() const override;
   void start_process(NodeId node, bool with_service) override;
   void end_process(NodeId node) override;
   void start_service(NodeId node) override;

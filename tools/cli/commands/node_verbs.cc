@@ -69,6 +69,7 @@ json::array list_of_nodes(Context& context, const Arguments&) {
 std::string state_and_power(const json::object& node) {
   const std::string state = displayed_node_state(node);
   const std::string computer = text_in(node, "computer");
+  if (flag_in(node, "is_shutdown_postponed")) return state + ", shutdown postponed";
   if (computer == "Booting") return state + ", booting";
   if (computer == "ShuttingDown") return state + ", shutting down";
   if (computer == "On" && text_in(node, "service") == "Stopped") return state + ", service stopped";

@@ -183,12 +183,21 @@ void NodeCommands::wait_until_up(NodeId node, const Action& action, const Operat
 
 // ---- node stop ----------------------------------------------------------------------------------
 
-bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
+bool NodeCommands::is_shutdown_pending(NodeId node) const {
+  const node::ComputerStatus status = world_.power().status(node);
+  return status.is_shutdown_scheduled || status.is_shutdown_postponed;
+}
+
+bool NodeCommands::is_shutting_down(NodeId node) const {
+  return world_.power().status(node).state == node::ComputerState::kShuttingDown &&
+         !is_shutdown_pending(node);
+}
+
+bool NodeCommands::conflicts_with_stops(NodeId node,
+                                        const std::function<bool(NodeId)>& leaves) const {
   const NodeId asked = best_informed_node(view_);
-  const auto is_stopping = [this, node](NodeId other) {
-    return other != node && world_.is_running(other) &&
-           (stopping_.contains(other) ||
-            world_.power().status(other).state == node::ComputerState::kShuttingDown);
+  const auto is_stopping = [&](NodeId other) {
+    return other != node && world_.is_running(other) && leaves(other);
   };
   if (asked == kNoNode || std::ranges::none_of(world_.members(), is_stopping)) return false;
   const QuorumView votes = view_.votes_seen_by(asked);
@@ -196,6 +205,12 @@ bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
     return member.votes && member.is_present && member.id != node && !is_stopping(member.id);
   });
   return votes.has_votes() && std::cmp_less(remaining, votes.needed);
+}
+
+bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
+  return conflicts_with_stops(node, [this](NodeId other) {
+    return stopping_.contains(other) || is_shutting_down(other) || is_shutdown_pending(other);
+  });
 }
 
 void NodeCommands::refuse_stop(NodeId node, const Operator::Done& done) const {
@@ -207,10 +222,16 @@ void NodeCommands::stop(NodeId node, const Action& action, const Operator::Done&
   if (const auto error = request::usage_error(action)) return answer_with(done, error);
   if (!world_.is_running(node) || world_.power().status(node).is_changing)
     return end(node, action, done);
-  if (version_ == Version::k1 || action.has("--force")) return drain_and_end(node, action, done);
-  if (conflicts_with_other_stops(node) &&
-      view_.votes_seen_by(best_informed_node(view_)).is_dynamic) {
-    return poll([this, node] { return !conflicts_with_other_stops(node); }, Operator::kTimeLimit,
+  if (is_forced(action)) return drain_and_end(node, action, done);
+  const auto must_wait = [this, node] {
+    return conflicts_with_other_stops(node) &&
+           std::ranges::any_of(world_.members(), [this, node](NodeId other) {
+             return other != node && world_.is_running(other) &&
+                    (stopping_.contains(other) || is_shutting_down(other));
+           });
+  };
+  if (must_wait() && view_.votes_seen_by(best_informed_node(view_)).is_dynamic) {
+    return poll(std::not_fn(must_wait), Operator::kTimeLimit,
                 [this, node, action, done](bool) { stop(node, action, done); });
   }
   // Dynamic quorum may be about to make the node dispensable.
@@ -237,8 +258,11 @@ void NodeCommands::drain_and_end(NodeId node, const Action& action, const Operat
   drain(node, [this, node, action, done] {
     stopping_.erase(node);
     // Another member may have failed or left during the drain.
-    const bool is_forced = version_ == Version::k1 || action.has("--force");
-    if (!is_forced && is_needed_for_quorum(node)) return refuse_stop(node, done);
+    const bool conflicts =
+        conflicts_with_stops(node, std::bind_front(&NodeCommands::is_shutting_down, this)) &&
+        !view_.votes_seen_by(best_informed_node(view_)).is_dynamic;
+    if (!is_forced(action) && (conflicts || is_needed_for_quorum(node)))
+      return refuse_stop(node, done);
     if (!world_.is_on(node) && action.verb == "node stop") return answer(done, Code::kOk);
     end(node, action, done);
   });
@@ -246,7 +270,7 @@ void NodeCommands::drain_and_end(NodeId node, const Action& action, const Operat
 
 void NodeCommands::end(NodeId node, const Action& action, const Operator::Done& done) {
   const node::Power::Shutdown shutdown{action.verb == "node restart",
-                                       request::shutdown_delay(action).value()};
+                                       request::shutdown_delay(action).value(), !is_forced(action)};
   if (!shutdown.delay) world_.cont(node);  // A frozen node would not notice.
   const std::optional<Error> refusal = action.has("--service")
                                            ? world_.power().stop_service(node)

@@ -54,7 +54,15 @@ class NodeCommands {
   bool is_up(NodeId node) const;
   bool is_in_quarantine(NodeId node) const;
   bool is_needed_for_quorum(NodeId node) const;
-  // Returns true if other stops are in progress, and the quorum cannot spare this node as well.
+  bool is_forced(const Action& stop) const {
+    return version_ == Version::k1 || stop.has("--force");
+  }
+  // Returns true if the node's shutdown may be far off, so that no command should wait for it.
+  bool is_shutdown_pending(NodeId node) const;
+  bool is_shutting_down(NodeId node) const;
+  // Returns true if other members leave, and the quorum cannot spare this node as well.
+  bool conflicts_with_stops(NodeId node, const std::function<bool(NodeId)>& leaves) const;
+  // This counts every stop that is in progress or pending.
   bool conflicts_with_other_stops(NodeId node) const;
   void refuse_stop(NodeId node, const Operator::Done& done) const;
   // Checks the condition now and then periodically. Calls `then` with false if the time runs out.

@@ -81,7 +81,7 @@ function Switch-Service([psobject] $Service, [string] $Verb) {
         $onlyService = Get-ServiceOption (Get-Origin $computer).Connection
         # A script that ends with this computer could not start it again.
         if ($Verb -eq 'Restart' -and -not $onlyService -and $computer.Name -eq $env:FAILSIM_ENDS_WITH) {
-            return Request-Shutdown $computer -Restart
+            return Request-Shutdown $computer (Get-QuorumOption (Get-Origin $computer).Connection) -Restart
         }
         Stop-Node $computer ($onlyService + (Get-QuorumOption (Get-Origin $computer).Connection))
         if ($Verb -eq 'Restart') { Start-ClusterService $node }

@@ -6,7 +6,7 @@ function Invoke-ComputerShutdown([Management.Automation.PSCmdlet] $Cmdlet, [obje
     $options = Get-QuorumOption $connection
     $endsScript = $Node.Name -eq $env:FAILSIM_ENDS_WITH
     if (Test-Setting $connection RestartAlwaysWaits) {
-        if ($Verb -eq 'restart' -and $endsScript) { Request-Shutdown $Node -Restart }
+        if ($Verb -eq 'restart' -and $endsScript) { Request-Shutdown $Node $options -Restart }
         else { & "$Verb-Node" $Node $options }
         return $false
     }

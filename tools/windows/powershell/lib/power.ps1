@@ -26,9 +26,9 @@ function Get-QuorumOption([hashtable] $Connection) {
     , [string[]] @(if (-not (Test-Setting $Connection ShutdownProtectsQuorum)) { '--force' })
 }
 
-# Returns at once, and protects nothing.
-function Request-Shutdown([object] $Node, [switch] $Restart) {
-    Invoke-NodeVerb (Get-ConnectionOf $Node) ($Restart ? 'restart' : 'stop') $Node '--force', '--delay', '1s'
+# Returns at once.
+function Request-Shutdown([object] $Node, [string[]] $Options, [switch] $Restart) {
+    Invoke-NodeVerb (Get-ConnectionOf $Node) ($Restart ? 'restart' : 'stop') $Node ($Options + '--delay', '1s')
 }
 
 # Returns when the others know that the node has left, or have no quorum.
