@@ -14,7 +14,7 @@ add_library(evidence STATIC incident/action_log.cc incident/evidence_json.cc)
 target_link_libraries(evidence PUBLIC cluster Boost::json)
 
 # What the interface offers, as data: for the nodes and for the page that tells of it.
-add_library(http_routes STATIC api/answer_faults.cc api/routes.cc)
+add_library(http_routes STATIC api/answer_faults.cc api/routes.cc api/target.cc)
 target_link_libraries(http_routes PUBLIC model)
 
 # The nodes serve the OpenAPI document, and the build writes it to a file for client generators.

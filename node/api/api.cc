@@ -19,26 +19,6 @@ namespace {
 
 constexpr std::string_view kDeclaredAs = "as ";  // of a route's body: "as vm create"
 
-// The names that stand where the pattern "/v1/vms/{vm}" has a {name}; nothing if the path is
-// another one. Every request asks this of every route.
-std::optional<std::vector<std::string>> match(std::string_view pattern,
-                                              const std::vector<std::string>& path) {
-  std::vector<std::string> names;
-  for (const std::string& part : path) {
-    if (pattern.empty()) return std::nullopt;
-    pattern.remove_prefix(1);
-    const std::string_view expected = pattern.substr(0, pattern.find('/'));
-    pattern.remove_prefix(expected.size());
-    if (expected.starts_with('{')) {
-      names.push_back(part);
-    } else if (part != expected) {
-      return std::nullopt;
-    }
-  }
-  if (!pattern.empty()) return std::nullopt;
-  return names;
-}
-
 // Returns the class whose objects the route reads, or null.
 const model::Class* class_served_by(const HttpRoute& route) {
   if (route.method != "GET") return nullptr;
@@ -162,7 +142,7 @@ void Api::handle(const HttpRequest& request, Respond respond) {
   if (!target) return respond(refusal(400, "The path or query of the request is malformed."));
   std::string allowed;
   for (const HttpRoute& route : http_routes()) {
-    auto names = match(route.path, target->path);
+    auto names = route.match(target->path);
     if (!names) continue;
     const bool is_new = allowed.find(route.method) == std::string::npos;
     if (is_new) allowed += (allowed.empty() ? "" : ", ") + std::string(route.method);

@@ -14,15 +14,9 @@
 #include <boost/json/object.hpp>
 
 #include "cluster/base/error.h"
+#include "node/api/target.h"
 
 namespace failsim::node {
-
-// The path of a target in its parts, and its query; percent-decoded. Nothing if it is malformed.
-struct Target {
-  std::vector<std::string> path;
-  std::map<std::string, std::string> query;
-};
-std::optional<Target> parse_target(std::string_view target);
 
 inline constexpr std::uint64_t kNoLimit = std::numeric_limits<std::uint64_t>::max();
 inline constexpr std::uint64_t kMost32 = std::numeric_limits<std::uint32_t>::max();

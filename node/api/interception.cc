@@ -82,7 +82,7 @@ boost::json::object arrival_message(const HttpRequest& request, const HttpRoute&
   return {{"node", names.node(node.self())},
           {"leader", node.leader() == kNoNode ? "" : names.node(node.leader())},
           {"operation", std::string(route.operation)},
-          {"is_change", route.role > Role::kRead},
+          {"is_change", route.effect != RouteEffect::kReads},
           {"is_machine_command", false},
           {"method", request.method},
           {"target", request.target},
@@ -109,7 +109,8 @@ class InterceptingHandler : public std::enable_shared_from_this<InterceptingHand
 
   void handle(const HttpRequest& request, Respond respond) {
     const HttpRoute* const route = governing_route(request.method, request.target, request.body);
-    const bool is_shown = route != nullptr && route->role && request.user_agent != kSweepUserAgent;
+    const bool is_shown =
+        route != nullptr && route->role() && request.user_agent != kSweepUserAgent;
     const int socket =
         is_shown ? ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0) : -1;
     const auto sweep = socket < 0 ? nullptr : std::make_shared<SweepConnection>(io_, socket);

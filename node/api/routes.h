@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -14,6 +15,20 @@ namespace failsim::node {
 // What an account of a remote client may do. Each role includes the roles before it.
 enum class Role { kRead, kOperate, kBreak };
 
+// The most that a request can do to a cluster. The role that a remote client needs, and the
+// requests that `up --no-faults` refuses, both follow from it.
+enum class RouteEffect : std::uint8_t {
+  kUndeclared,   // The table of routes does not compile with such a route.
+  kReads,        // It changes nothing.
+  kOperates,     // It manages VMs, groups, storage or settings, or drains a node.
+  kAdministers,  // It changes the members of the cluster, its clock or its whole state.
+  kBreaks,       // It injects or heals a fault, or stops or starts a node.
+  kInternal,     // The cluster trusts it without a check, so a forged request is a fault.
+};
+
+// The gateway does not pass a local route on, whatever the role of the account.
+enum class RouteReach : std::uint8_t { kRemote, kLocal };
+
 struct HttpRoute {
   std::string_view operation;  // its name in the OpenAPI document: "getStatus"
   std::string_view method;
@@ -23,9 +38,15 @@ struct HttpRoute {
   std::string_view body;    // the same, or "as migrate": what that verb of the command line takes
   std::string_view answer;  // a shape, "Vm[]" for a list of them, or "text"
   std::string_view example;  // what stands for it on the page: target and body; empty: nothing
-  // The role that a remote client needs, whether it sends this request or runs the command that
-  // sends it. Without a role, no remote client may send it.
-  std::optional<Role> role = method == "GET" ? Role::kRead : Role::kOperate;
+  RouteEffect effect = RouteEffect::kUndeclared;
+  RouteReach reach = RouteReach::kRemote;
+
+  // Returns the role that a remote client needs, whether it sends this request or runs the command
+  // that sends it. Without a role, no remote client may send it.
+  std::optional<Role> role() const;
+  // Returns the segments of `segments` that stand for the placeholders of `path`, or nothing if the
+  // two do not match.
+  std::optional<std::vector<std::string>> match(const std::vector<std::string>& segments) const;
 };
 std::span<const HttpRoute> http_routes();
 // The first that serves this path, which may have a query; null if none does.

@@ -55,6 +55,7 @@ struct HttpRequest {
   std::string user_agent = {};
   std::string origin = {};  // This is the header Request-Origin (node/api/request_origin.h).
   std::string time_limit = {};  // the header kTimeLimitHeader
+  bool is_proven = false;  // The client knows the cluster secret, as failsim's own programs do.
 };
 
 // The text of an answer, which all who get the same one share.

@@ -232,6 +232,7 @@ void HttpSession::serve() {
   request.content_type = std::string(view(message[http::field::content_type]));
   request.identify = std::string(view(message["WSMANIDENTIFY"]));
   request.connection = of_handler_;
+  request.is_proven = is_proven_;
   request.user_agent = std::string(view(message[http::field::user_agent]));
   request.origin = std::string(view(message["Request-Origin"]));
   request.time_limit = std::string(view(message[kTimeLimitHeader]));

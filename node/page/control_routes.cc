@@ -10,6 +10,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/fault/kind.h"
+#include "node/api/governing_route.h"
 #include "node/api/routes.h"
 #include "node/page/dashboard.h"
 
@@ -38,7 +39,7 @@ json::value first_row(const json::value& printed) {
 }
 
 struct ControlCommand {
-  enum class Does : std::uint8_t { kAct, kBreak, kWait, kExplain };
+  enum class Does : std::uint8_t { kAct, kWait, kExplain };
 
   // The name in the path, or the required field of the body, follows these words.
   Words words;
@@ -49,22 +50,22 @@ struct ControlCommand {
 const ControlCommand* find_control_command(const HttpRoute* route) {
   using enum ControlCommand::Does;
   static const std::map<std::string_view, ControlCommand> kByOperation = {
-      {"injectFault", {{"fault", "inject"}, kBreak, injected_fault_row}},
-      {"listFaults", {{"fault", "list"}, kBreak}},
-      {"healFault", {{"fault", "heal"}, kBreak, first_row}},
-      {"healFaults", {{"fault", "heal", "--all"}, kBreak}},
-      {"killNode", {{"node", "kill"}, kBreak}},
-      {"stopNode", {{"node", "stop"}, kBreak}},
-      {"restartNode", {{"node", "restart"}, kBreak}},
-      {"cancelShutdown", {{"node", "cancel-shutdown"}, kBreak}},
-      {"startNode", {{"node", "start"}, kBreak}},
+      {"injectFault", {{"fault", "inject"}, kAct, injected_fault_row}},
+      {"listFaults", {{"fault", "list"}}},
+      {"healFault", {{"fault", "heal"}, kAct, first_row}},
+      {"healFaults", {{"fault", "heal", "--all"}}},
+      {"killNode", {{"node", "kill"}}},
+      {"stopNode", {{"node", "stop"}}},
+      {"restartNode", {{"node", "restart"}}},
+      {"cancelShutdown", {{"node", "cancel-shutdown"}}},
+      {"startNode", {{"node", "start"}}},
       {"waitFor", {{"wait"}, kWait}},
       {"getIncidents", {{"explain", "incident"}, kExplain}},
       {"explainMigration", {{"explain", "migration"}, kExplain}},
       {"reset", {{"reset"}}},
       {"saveSnapshot", {{"snapshot", "save"}}},
       {"listSnapshots", {{"snapshot", "list"}}},
-      {"restoreSnapshot", {{"reset", "--to"}, kBreak}},
+      {"restoreSnapshot", {{"reset", "--to"}}},
       {"deleteSnapshot", {{"snapshot", "delete"}}},
       {"runTime", {{"time", "run"}, kWait}},
       {"pauseTime", {{"time", "pause"}}},
@@ -140,6 +141,20 @@ HttpResponse response_to(const ControlCommand& command, const Printed& printed) 
   return {200, json::serialize(command.reshape == nullptr ? body : command.reshape(body))};
 }
 
+// The control endpoint passes requests on with the cluster secret, so it checks them just as a node
+// does.
+std::optional<Error> refusal_without_faults(const HttpRequest& request) {
+  const HttpRoute* const route = governing_route(request.method, request.target, request.body);
+  if (route == nullptr) return std::nullopt;
+  const bool is_forged = route->effect == RouteEffect::kInternal && !request.is_proven;
+  if (route->effect != RouteEffect::kBreaks && !is_forged) return std::nullopt;
+  return Error{Code::kInvalidState,
+               std::string("The cluster was started with --no-faults, so ") +
+                   (is_forged ? "only failsim's own programs may send this request."
+                              : "clients cannot inject faults, or stop and start nodes."),
+               "Restart the cluster without that option: failsim down && failsim up --detach"};
+}
+
 // Gives a request that is repeated under its Request-Id the response of the first attempt.
 class FirstResponses {
  public:
@@ -183,19 +198,14 @@ class ControlRoutes {
         waits_(for_waits(config.commands)) {}
 
   void handle(const HttpRequest& request, Respond respond) {
+    if (const auto refusal = may_break_ ? std::nullopt : refusal_without_faults(request))
+      return respond(response_of(*refusal));
     const HttpRoute* const route = find_route(request.method, request.target);
     const ControlCommand* const command = find_control_command(route);
     const auto target = command == nullptr ? std::nullopt : parse_target(request.target);
     if (command == nullptr || !target ||
         (command->does == ControlCommand::Does::kExplain && !explains_))
       return serve_(request, std::move(respond));
-    if (command->does == ControlCommand::Does::kBreak && !may_break_) {
-      return respond(response_of(
-          {Code::kInvalidState,
-           "The cluster was started with --no-faults, so clients cannot inject faults, or stop and "
-           "start nodes.",
-           "Restart the cluster without that option: failsim down && failsim up --detach"}));
-    }
     const Result<Words> words = words_for(*command, *route, *target, request.body);
     if (!words) return respond(response_of(words.error()));
     const Respond first =

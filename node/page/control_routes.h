@@ -23,7 +23,8 @@ struct ControlConfig {
   std::function<std::uint64_t()> run_number = nullptr;
 };
 
-// Returns a handler that leaves all other requests to `serve`.
+// Returns a handler that leaves all other requests to `serve`. Unless `config.may_break` is set, it
+// first refuses every request whose declared effect is a fault.
 HttpHandler with_control_routes(HttpHandler serve, const ControlConfig& config);
 
 // Serves POST /v1/commands. A command whose effect goes beyond `most` is refused.

@@ -127,6 +127,14 @@ TEST_P(BothBackends, TheControlEndpointHasTheGuardsOfANode) {
                              "/v1/snapshots/start/restore"}) {
     EXPECT_NE(send("POST", target).body.find("--no-faults"), std::string::npos) << target;
   }
+  for (const std::string& address :
+       {description().control_address(), description().node_address(1)}) {
+    const Outcome forged = run_program({"/usr/bin/env", "curl", "--silent", "--noproxy", "*", "-H",
+                                        token, "-d", R"({"node": "node-1", "instance": 1})",
+                                        "http://" + address + ":7080/v1/evidence"});
+    EXPECT_NE(forged.out.find("--no-faults"), std::string::npos) << address << forged.out;
+  }
+  succeed("POST", "/v1/reset");  // failsim's own programs still send internal requests.
   create_web();
   EXPECT_NE(run("guest hang web").err.find("--no-faults"), std::string::npos);
   EXPECT_EQ(send("POST", "/v1/commands", {{"words", json::array{"node", "kill", "node-1"}}}).status,

@@ -29,6 +29,7 @@ failsim_test(failsim_cli_test
     base/table_test.cc
     cli/aliases_test.cc
     cli/check_test.cc
+    cli/command_effects_test.cc
     cli/command_line_test.cc
     cli/complete_test.cc
     cli/group_history_test.cc

@@ -14,6 +14,7 @@ failsim_test(api_test
     migration_requests_test.cc
     openapi_test.cc
     render_test.cc
+    route_effects_test.cc
     vm_list_test.cc
     waiters_test.cc
     wmi_routes_test.cc

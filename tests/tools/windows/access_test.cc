@@ -36,8 +36,8 @@ TEST(RemoteRoles, ACommandNeedsWhatItsVerbDoes) {
 
 TEST(RemoteRoles, EveryRequestNeedsTheSameRoleByRouteAndByCommand) {
   const std::set<std::string> breaking = {
-      "time advance", "resource fail",          "node add",     "node evict", "node set",
-      "guest hang",   "guest fail-application", "guest recover"};
+      "time advance", "resource fail",          "node add",      "node evict", "node set",
+      "guest hang",   "guest fail-application", "guest recover", "quorum set"};
   std::size_t breaking_seen = 0;
   for (const request::Form& form : request::forms()) {
     json::array words;
@@ -81,11 +81,12 @@ TEST(RemoteRoles, NobodyGetsAKeyOrWritesAHeader) {
   EXPECT_EQ(role_needed("POST", "/v1/tickets", {}), std::nullopt);
   EXPECT_EQ(role_needed("POST", "/v1/evidence", {}), std::nullopt);
   EXPECT_EQ(role_needed("GET", "/v1/vms/a HTTP/1.1\r\nHost: b", {}), std::nullopt);
-  EXPECT_EQ(role_needed("POST", "/v1/%66aults", {}), std::nullopt);
+  EXPECT_EQ(role_needed("POST", "/v1/%65vidence/", {}), std::nullopt);
+  EXPECT_EQ(role_needed("POST", "/v1/%66aults", {}), Role::kBreak);
   EXPECT_EQ(role_needed("GET", path_of("vms", "a b/\r\n"), {}), Role::kRead);
 }
 
-TEST(RemoteRoles, APropertyThatIsAFaultNeedsTheRoleBreakOnEveryRoute) {
+TEST(RemoteRoles, APropertyThatIsAFaultOrDissolvesTheClusterNeedsTheRoleBreakOnEveryRoute) {
   const auto roles_for = [](const std::string& name) {
     const auto put = [](const json::object& properties) {
       return role_needed("PUT", "/v1/wmi/MSCluster_Resource", {{"properties", properties}});
@@ -106,6 +107,8 @@ TEST(RemoteRoles, APropertyThatIsAFaultNeedsTheRoleBreakOnEveryRoute) {
     EXPECT_EQ(roles_for(std::string(name)), Roles{Role::kBreak}) << name;
   }
   EXPECT_EQ(roles_for("isaliveanswer"), Roles{Role::kBreak});
+  EXPECT_EQ(roles_for("Formed"), Roles{Role::kBreak});
+  EXPECT_EQ(roles_for("FORMED"), Roles{Role::kBreak});
   EXPECT_EQ(roles_for("Description"), Roles{Role::kOperate});
   EXPECT_EQ(role_needed("GET", "/v1/property?object=web&name=OnlineAnswer", {}), Role::kRead);
 }

@@ -21,6 +21,11 @@ constexpr std::chrono::seconds kSignOfLife{3};
 constexpr std::chrono::seconds kLongestRun{125};  // a node ends a command before that
 constexpr const char* kCommands = "/v1/commands";
 
+// `Formed` dissolves or forms the cluster, which concerns the membership of every node.
+bool needs_role_break(const std::string& property) {
+  return node::is_fault_property(property) || model::is_same_name(property, "Formed");
+}
+
 // A command that sends a request needs the role of that request.
 std::optional<Role> role_of_command(const json::object& body) {
   node::Words words;
@@ -29,21 +34,21 @@ std::optional<Role> role_of_command(const json::object& body) {
   if (!effect || effect == node::CommandEffect::kBreaks) return Role::kBreak;
   // Options can stand anywhere, so the positions of the words are not known.
   const bool sets_property = words[0] == "property" && std::ranges::count(words, "set") != 0;
-  if (sets_property && std::ranges::any_of(words, node::is_fault_property)) return Role::kBreak;
+  if (sets_property && std::ranges::any_of(words, needs_role_break)) return Role::kBreak;
   if (const auto* form = request::find_form(words[0] + " " + words[1])) {
-    return node::find_route(form->asked.method(), form->asked.path())->role;
+    return node::find_route(form->asked.method(), form->asked.path())->role();
   }
   return effect == node::CommandEffect::kReads ? Role::kRead : Role::kOperate;
 }
 
 // The HTTP API names the property in the query. WMI names properties in the body, where a private
 // property has a prefix that ends in a dot.
-bool names_fault_property(const std::string& target, const json::object& body) {
+bool names_guarded_property(const std::string& target, const json::object& body) {
   std::optional<node::Target> parsed = node::parse_target(target);
-  if (parsed && node::is_fault_property(parsed->query["name"])) return true;
+  if (parsed && needs_role_break(parsed->query["name"])) return true;
   const model::Input properties = node::wmi_input(cli::object_in(body, "properties"));
   return std::ranges::any_of(properties.names(), [](const std::string& name) {
-    return node::is_fault_property(name.substr(name.rfind('.') + 1));
+    return needs_role_break(name.substr(name.rfind('.') + 1));
   });
 }
 
@@ -63,8 +68,9 @@ std::optional<Role> role_needed(const std::string& method, const std::string& ta
   const node::HttpRoute* const route =
       is_plain ? node::governing_route(method, target, json::serialize(body)) : nullptr;
   if (route == nullptr) return std::nullopt;
-  if (route->operation == "setProperty" && names_fault_property(target, body)) return Role::kBreak;
-  return route->operation == "runCommand" ? role_of_command(body) : route->role;
+  if (route->operation == "setProperty" && names_guarded_property(target, body))
+    return Role::kBreak;
+  return route->operation == "runCommand" ? role_of_command(body) : route->role();
 }
 
 std::string path_of(std::string_view collection, const std::string& name) {
@@ -92,9 +98,10 @@ json::value Access::ask(const std::string& method, const std::string& target,
               "No remote client may ask for " + shortened(method + " " + target) + ".", "");
   }
   require(*needed);
-  if (target.starts_with(kCommands)) return run_command(body);
+  const std::string_view operation = node::find_route(method, target)->operation;
+  if (operation == "runCommand") return run_command(body);
   // The node stores this role with a scheduled task, so no client may choose it.
-  if (node::find_route(method, target)->operation == "changeRecords") {
+  if (operation == "changeRecords") {
     json::object stamped = body;
     stamped["writer"] = name(account_.role);
     return client_.write(method, target, stamped);

@@ -30,8 +30,8 @@ function Join-Computer([hashtable] $Connection, [string] $Name, [string[]] $Name
     $computers = @((Get-RowTable $Connection ClusterNode).get_Keys())
     foreach ($one in $Names.Where({ $_ -notin $computers })) { Invoke-NodeVerb $Connection add $one }
     foreach ($one in $computers.Where({ $_ -notin $Names })) { Invoke-NodeVerb $Connection evict $one }
+    Set-PropertyValue $Connection cluster Formed 1  # An account that may not form the cluster is refused here.
     Set-ClusterName $Connection $Name
-    Set-PropertyValue $Connection cluster Formed 1
 }
 
 function New-Cluster {
