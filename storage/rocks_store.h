@@ -33,7 +33,7 @@ class WriteBatch;
 namespace failsim {
 
 // As docs/internals/design.md counts them.
-inline constexpr std::uint32_t kStoreFormat = 13;
+inline constexpr std::uint32_t kStoreFormat = 14;
 
 struct RocksStoreOptions {
   rocksdb::Env* env = nullptr;  // of the caller, for tests; null = the machine's

@@ -56,7 +56,9 @@ enum class ApplyVersion : std::uint32_t {
   // snapshot. The JSON of hardware may be longer, and a network may be called "Cluster".
   // Unclustered VMs run without a lease and have start and stop actions. needs.h takes effect.
   kOutages = 12,
+  // 14: The rows record more of what happened to each guest.
+  kWitnesses = 13,
 };
-inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kOutages;
+inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kWitnesses;
 
 }  // namespace failsim
