@@ -88,7 +88,12 @@ void apply_fail_application(Change& change, const pb::Request::FailApplication& 
 }
 
 void apply_recover_guest(Change& change, const pb::Request::RecoverGuest& request) {
-  std::optional<pb::Vm> vm = able_guest(change, request.vm(), true);
+  // A hung guest can recover while its VM is busy. A shutdown may even be waiting for that.
+  const pb::Vm* found = change.state().vm(request.vm());
+  const bool would_run = change.version() >= ApplyVersion::kWitnesses && found != nullptr &&
+                         found->is_hung() && found->want() == pb::GUEST_RUNNING &&
+                         !is_out_of_reach(change.state(), *found);
+  std::optional<pb::Vm> vm = would_run ? *found : able_guest(change, request.vm(), true);
   if (!vm) return;
   make_well(*vm);
   guest_does(change, *vm, "recover");

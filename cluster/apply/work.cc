@@ -157,6 +157,9 @@ void take_turn(Change& change, const pb::Vm& found) {
     case VmTransition::Kind::kWorkIsDone:
       finish_work(change, vm);
       break;
+    case VmTransition::Kind::kWorkResumes:
+      begin_work(change, vm);
+      break;
     case VmTransition::Kind::kFilesAreMoved:
       finish_storage_move(change, vm);
       break;

@@ -81,6 +81,19 @@ Course course_of_shutdown(const ClusterState& state, const pb::Vm& vm) {
                         force + " overrides the application.")};
 }
 
+bool times_out(const pb::Failure& failure) {
+  return result_of(failure) == VMTaskResult::kTimeOutError;
+}
+
+// The course of a shutdown is chosen when it begins, so it has to be chosen again when the guest
+// has its volume back or has recovered.
+bool can_shut_down_again(const ClusterState& state, const pb::Vm& vm) {
+  if (version_in_force(state) < ApplyVersion::kWitnesses || !times_out(vm.operation().failure()))
+    return false;
+  const std::optional<pb::Failure> failure = course_of_shutdown(state, vm).failure;
+  return !failure || !times_out(*failure);
+}
+
 // ---- Turns --------------------------------------------------------------------------------------
 
 // People are told of each tenth of what takes a second or more.
@@ -101,6 +114,8 @@ VmTransition turn_of(const ClusterState& state, const pb::Wait& wait, TaskId id,
 std::optional<VmTransition> transition_of_operation(const ClusterState& state, const pb::Vm& vm) {
   const Work work = work_under_way(vm);
   if (work == Work::kNone) return std::nullopt;
+  if (work == Work::kShutdown && can_shut_down_again(state, vm))
+    return VmTransition{TransitionKind::kWorkResumes};
   const pb::Vm::Operation& operation = vm.operation();
   const bool needs_volume = work != Work::kShutdown && !operation.has_failure();
   // A start waits for a lost volume, whereas work that writes to it ends as a failure.

@@ -49,8 +49,9 @@ Course course_of(const ClusterState& state, const pb::Vm& vm, Work work);
 
 struct VmTransition {
   enum class Kind : std::uint8_t {
-    kProgress,    // of `task`, to `percent`
-    kWorkIsDone,  // of its operation
+    kProgress,     // of `task`, to `percent`
+    kWorkIsDone,   // of its operation
+    kWorkResumes,  // A shutdown was going to time out, and the cause is gone.
     kFilesAreMoved,
     kFilesAreStuck,  // one of their two volumes is Unavailable
     kFails           // for `reason`
