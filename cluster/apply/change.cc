@@ -230,6 +230,7 @@ void Change::begin_boot(pb::Vm& vm) {
   pb::Cluster cluster = state_.cluster();
   cluster.set_boot_counter(cluster.boot_counter() + 1);
   vm.set_boot_id(cluster.boot_counter());
+  if (vm.origin() == pb::ORIGIN_FRESH) vm.clear_corrupt_memory();
   if (version() >= ApplyVersion::kMemoryAndNames) vm.set_boots(vm.boots() + 1);
   state_.put(std::move(cluster));
 }
@@ -504,7 +505,7 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   job.set_ended_ns(cluster_time());
   note_slots();
   job.mutable_statistics()->set_total_ns(cluster_time() - job.started_ns());
-  job.set_restarted_elsewhere(restarted_elsewhere);
+  if (restarted_elsewhere) record_restart(job);
   job.set_phase_deadline_ns(0);
   const bool failed = outcome == MigrationState::kFailure;
   if (failed) job.set_failure_reason(static_cast<std::uint32_t>(MigrationFailure::kFailed));
@@ -518,6 +519,10 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   report_ended_migration(*this, before, outcome, error, check);
   set_failure_reason(vm.name(), failed ? MigrationFailure::kFailed : MigrationFailure::kNone);
   complete(id, result, error);
+}
+
+void Change::record_restart(pb::MigrationJob& job) const {
+  job.set_restarted_elsewhere(!makes(Mistake::kHideRestart));
 }
 
 pb::Reply& Change::accept(TaskId task) {

@@ -127,6 +127,8 @@ class Change {
   // was ShuttingDown. Call before changing the owner.
   void end_migration(pb::Vm& vm, MigrationState outcome, JobState job_state, VMTaskResult result,
                      const Error& error, bool restarted_elsewhere, std::string_view check = "");
+  // Records that the guest of an unsuccessful migration has lost its memory and boots again.
+  void record_restart(pb::MigrationJob& job) const;
 
   pb::Reply& accept(TaskId task = 0);
   // Accepts a request that is finished at once, with a task that has already succeeded.

@@ -110,6 +110,18 @@ VMTaskResult result_of_checks(const std::vector<FailedCheck>& failed) {
                                                                : VMTaskResult::kUnexpectedError;
 }
 
+// The VM's row keeps the finding, because the memory outlives the task and later migrations.
+void record_corrupt_memory(Change& change, const pb::Task& task) {
+  const pb::Vm* found = change.state().vm(task.job().vm());
+  if (change.version() < ApplyVersion::kWitnesses || found == nullptr) return;
+  const bool has_image = found->image_job() == task.id() && found->origin() != pb::ORIGIN_FRESH;
+  if (!has_image || found->has_corrupt_memory()) return;
+  pb::Vm vm = *found;
+  vm.mutable_corrupt_memory()->set_job(task.id());
+  vm.mutable_corrupt_memory()->set_since_ns(change.wall_time());
+  change.put(std::move(vm));
+}
+
 // If the job cannot begin, ends it and returns false.
 bool begin_migration(Change& change, TaskId id) {
   ClusterState& state = change.state();
@@ -402,6 +414,7 @@ void apply_report_digest(Change& change, const pb::Command::ReportDigest& comman
       .flag("match", command.match())
       .text("detail", command.detail());
   change.applied().vms.insert(command.vm());
+  if (!command.match()) record_corrupt_memory(change, row);
   change.state().put(std::move(row));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <utility>
+#include <vector>
 
 #include "cluster/state/outages.h"
 #include "cluster/state/unclustered.h"
@@ -34,6 +35,16 @@ void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
   change.put_intent(std::move(row));
 }
 
+// Returns when the VM's guest failed, as its owner has reported, or else the present.
+std::int64_t failure_time_of(const Change& change, const pb::Vm& vm) {
+  if (change.version() < ApplyVersion::kWitnesses) return change.wall_time();
+  for (const auto& assignment : change.command().failover().assignments()) {
+    if (assignment.vm() == vm.name() && assignment.failed_ns() != 0)
+      return std::min(assignment.failed_ns(), change.wall_time());
+  }
+  return change.wall_time();
+}
+
 // `before` is the VM's row before the command.
 pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Cause cause) {
   const pb::Command& command = change.command();
@@ -52,6 +63,7 @@ pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Ca
   } else if (command.has_failover()) {
     // The owner is Up, so the guest itself has failed, and the owner knows when.
     outage.set_cause(pb::Outage::GUEST_FAILURE);
+    outage.set_start_ns(failure_time_of(change, before));
     outage.set_is_estimate(true);
   }
   if (outage.cause() == pb::Outage::STORAGE) {
@@ -98,6 +110,33 @@ void record_blackout(const pb::Command::FinishMigration& finish, Outages& outage
   insert_outage(outages, std::move(blackout));
 }
 
+// A migration can end before the cluster knows that its guest is lost, or before any node can
+// restart the VM. If this entry boots the VM, such migrations therefore record the restart now.
+void record_restart_in_jobs(Change& change, const pb::Vm& vm) {
+  const pb::Outage* outage = open_outage(vm);
+  if (outage == nullptr || vm.origin() != pb::ORIGIN_FRESH ||
+      vm.boot_id() == change.row_before(vm).boot_id()) {
+    return;
+  }
+  const auto ended_in_outage = [start = outage->start_ns()](const pb::Task& task) {
+    return task.ended_wall_ns() > start;
+  };
+  const pb::Task* latest = change.state().last_migration(vm.name());
+  if (latest == nullptr || (latest->complete() && !ended_in_outage(*latest))) return;
+  std::vector<pb::Task> interrupted;
+  for (const auto& [id, task] : change.state().tasks()) {
+    const pb::MigrationJob& job = task->job();
+    if (job.vm() == vm.name() && job.started_wall_ns() != 0 && ended_in_outage(*task) &&
+        task->result() != number(VMTaskResult::kSuccess) && !job.restarted_elsewhere()) {
+      interrupted.push_back(*task);
+    }
+  }
+  for (pb::Task& task : interrupted) {
+    change.record_restart(*task.mutable_job());
+    change.state().put(std::move(task));
+  }
+}
+
 void settle_outages_of(Change& change, const pb::Vm& vm) {
   const bool is_open = open_outage(vm) != nullptr;
   if (const auto cause = interruption_of(change.state(), vm)) {
@@ -127,7 +166,11 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
 void settle_outages(Change& change) {
   ClusterState& state = change.state();
   for (const std::string& name : change.applied().vms) {
-    if (const pb::Vm* vm = state.vm(name)) settle_outages_of(change, *vm);
+    const pb::Vm* vm = state.vm(name);
+    if (vm == nullptr) continue;
+    settle_outages_of(change, *vm);
+    if (change.version() >= ApplyVersion::kWitnesses)
+      record_restart_in_jobs(change, *state.vm(name));
   }
   for (const NodeId node : change.nodes_that_came_or_went()) {
     for (const pb::Vm* group : state.groups_on(node)) {

@@ -66,6 +66,8 @@ enum class Mistake : std::uint8_t {
   kClusterWithoutAcknowledgement,
   // Dependencies.
   kForgetDataDisks,
+  // Reports.
+  kHideRestart,
 };
 
 struct PlantedMistake {

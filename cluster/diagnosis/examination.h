@@ -59,6 +59,7 @@ class Examination {
   std::string cause_of_wait(const pb::Vm& group, const std::optional<planner::Wait>& wait) const;
   std::string unmet_needs(const pb::Vm& group, NeedId rule) const;
   bool check_storage(const pb::Vm& vm);
+  void check_memory(const pb::Vm& vm);
   void check_guest(const pb::Vm& vm);
   void check_migration(const pb::Vm& vm);
   void check_resources(const pb::Vm& group, bool has_host);

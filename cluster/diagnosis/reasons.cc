@@ -154,6 +154,11 @@ constexpr Reason kReasons[] = {
     {ReasonId::kVmApplicationFailed, "vm-application-failed", Subject::kVm, Severity::kCritical,
      "application failed", "has a failed application", "See: failsim explain group NAME",
      "The heartbeat of the guest reports a critical application."},
+    {ReasonId::kVmMemoryCorrupt, "vm-memory-corrupt", Subject::kVm, Severity::kCritical,
+     "corrupt memory", "has corrupt memory",
+     "Boot it again: failsim vm reset NAME, or discard its saved state.",
+     "A page of the guest failed verification after a live migration, and the VM has not booted "
+     "since."},
     {ReasonId::kVmDisconnected, "vm-disconnected", Subject::kVm, Severity::kCritical,
      "disconnected", "is disconnected", "See: failsim explain group NAME",
      "A network adapter has lost its virtual switch, or the network of that switch."},

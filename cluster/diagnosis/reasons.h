@@ -73,6 +73,7 @@ enum class ReasonId : std::uint8_t {
   kVmFrozen,
   kVmHung,
   kVmApplicationFailed,
+  kVmMemoryCorrupt,
   kVmDisconnected,
   kVmNeedsProvider,
   kVmWaiting,

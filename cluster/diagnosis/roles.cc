@@ -62,6 +62,7 @@ void Examination::check_group(const pb::Vm& group) {
     }
     return;
   }
+  check_memory(group);
   const bool has_storage = check_storage(group);
   if (!has_host) return explain_stopped_vm(group);
   if (has_storage) check_guest(group);
@@ -165,6 +166,18 @@ const pb::PeerMessage::LiveReply* Examination::report_on(const pb::Vm& vm) const
   if (observed_.live == nullptr) return nullptr;
   const auto found = observed_.live->find(vm.name());
   return found == observed_.live->end() || !found->second ? nullptr : &*found->second;
+}
+
+// A saved state preserves the wrong page, whereas a VM that is turned off has no memory.
+void Examination::check_memory(const pb::Vm& vm) {
+  if (!vm.has_corrupt_memory()) return;
+  const bool is_being_saved =
+      vm.has_operation() && plan_under_way(vm).final_state == VmState::kSaved;
+  if (!holds_memory(vm) && !vm.has_saved_state() && !is_being_saved) return;
+  add(ReasonId::kVmMemoryCorrupt, vm,
+      "A page failed verification after live migration " +
+          std::to_string(vm.corrupt_memory().job()) + ".",
+      vm.corrupt_memory().since_ns());
 }
 
 void Examination::check_guest(const pb::Vm& vm) {

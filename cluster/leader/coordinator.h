@@ -53,10 +53,11 @@ class Coordinator {
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
   void applied(const ClusterState& state, const Applied& applied, Index index);
   void proposed(const Proposal& proposal, Index index);
-  // Adds to a command about to be proposed how far the migrations are that it may end, and the
-  // cold start that it belongs to.
+  // Adds to a command about to be proposed how far the migrations are that it may end, when
+  // the guests that it recovers failed, and the cold start that it belongs to.
   void observe(const ClusterState& state, pb::Command& command) const {
     migrations_.observe(state, command);
+    guests_.observe(command);
     cold_start_.add_to(state, command);
   }
 

@@ -95,6 +95,15 @@ bool GuestWatch::report(NodeId from, Incarnation incarnation,
   return true;
 }
 
+void GuestWatch::observe(pb::Command& command) const {
+  if (!command.has_failover()) return;
+  for (auto& assignment : *command.mutable_failover()->mutable_assignments()) {
+    const auto said = said_.find(assignment.vm());
+    if (said != said_.end() && said->second.guest.boot_id() == assignment.boot_id())
+      assignment.set_failed_ns(said->second.guest.failed_ns());
+  }
+}
+
 void GuestWatch::decide_lease_change(Decision& decision, const pb::Vm& vm) const {
   const pb::Vm::LeaseChange& change = vm.lease_change();
   const auto said = said_.find(vm.name());

@@ -31,6 +31,8 @@ class GuestWatch {
 
   // Returns the failure of the guest, if it is for the planner to deal with.
   std::optional<planner::GuestFailure> decide(Decision& decision, const pb::Vm& vm);
+  // Adds to a command that recovers failed guests when each of them failed.
+  void observe(pb::Command& command) const;
 
  private:
   struct Said {

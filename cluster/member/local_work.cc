@@ -56,19 +56,8 @@ void add(const TransferReport& said, std::int64_t resumed_at, const ClusterState
   transfer.set_resumed_ns(resumed_at);
 }
 
-void add(const GuestReport& said, const ClusterState& state, pb::PeerMessage::Report& out) {
-  const pb::Vm* vm = state.vm_of_guest(said.vm);
-  const bool failed =
-      said.condition == pb::CONDITION_FAILED || said.condition == pb::CONDITION_IMAGE_LOST;
-  if (vm == nullptr || (!vm->has_operation() && !vm->has_lease_change() && !failed)) return;
-  pb::PeerMessage::Report::Guest& guest = *out.add_guests();
-  guest.set_vm(vm->name());
-  set_epoch(guest.mutable_epoch(), said.epoch);
-  guest.set_boot_id(said.boot_id);
-  guest.set_condition(said.condition);
-  guest.set_lease_change(said.lease_change);
-  guest.set_task_result(said.task_result);
-  guest.set_error(sentence(said.error));
+bool has_failed(const GuestReport& said) {
+  return said.condition == pb::CONDITION_FAILED || said.condition == pb::CONDITION_IMAGE_LOST;
 }
 
 // A target keeps its transfer after Complete until its image has become the guest and is verified.
@@ -239,6 +228,7 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     out.guests.push_back(order);
     guests_.erase(last);
     guest_reports_.erase(name);
+    failures_.erase(name);
     reissue_.erase(name);
     return;
   }
@@ -344,11 +334,16 @@ void LocalWork::order_transfers(const ClusterState& state, const std::string& na
   }
 }
 
-void LocalWork::take(const GuestReport& report) {
+void LocalWork::take(const GuestReport& report, std::int64_t at) {
   const auto order = guests_.find(report.vm);
   if (order == guests_.end() || order->second.epoch != report.epoch ||
       order->second.boot_id != report.boot_id) {
     return;
+  }
+  if (!has_failed(report)) {
+    failures_.erase(report.vm);
+  } else if (GuestFailure& first = failures_[report.vm]; first.boot_id != report.boot_id) {
+    first = {report.boot_id, at};
   }
   guest_reports_[report.vm] = report;
   guest_news_.insert(report.vm);
@@ -390,6 +385,32 @@ void LocalWork::row_changed(const std::string& vm) {
 
 // ---- What is reported ---------------------------------------------------------------------------
 
+void LocalWork::report_guest(const GuestReport& said, const ClusterState& state,
+                             pb::PeerMessage::Report& out) const {
+  const pb::Vm* vm = state.vm_of_guest(said.vm);
+  if (vm == nullptr || (!vm->has_operation() && !vm->has_lease_change() && !has_failed(said)))
+    return;
+  pb::PeerMessage::Report::Guest& guest = *out.add_guests();
+  guest.set_vm(vm->name());
+  set_epoch(guest.mutable_epoch(), said.epoch);
+  guest.set_boot_id(said.boot_id);
+  guest.set_condition(said.condition);
+  guest.set_lease_change(said.lease_change);
+  guest.set_task_result(said.task_result);
+  guest.set_error(sentence(said.error));
+  if (has_failed(said)) guest.set_failed_ns(failures_.at(said.vm).at);
+}
+
+// A transfer that fails because its guest has failed is not reported. The leader would abort the
+// migration as if the guest still ran. Instead, the recovery of the guest ends the migration.
+void LocalWork::report_transfer(const TransferKey& key, const TransferStatus& said,
+                                const ClusterState& state, pb::PeerMessage::Report& out) const {
+  const bool has_lost_guest = key.second == TransferRole::kSource &&
+                              said.report.status == pb::TRANSFER_FAILED &&
+                              failures_.contains(said.report.vm);
+  if (!has_lost_guest) add(said.report, said.resumed_at, state, out);
+}
+
 pb::PeerMessage::Report LocalWork::report(const ClusterState& state) {
   guest_news_.clear();
   transfer_news_.clear();
@@ -397,11 +418,10 @@ pb::PeerMessage::Report LocalWork::report(const ClusterState& state) {
   for (auto name = open_guests_.begin(); name != open_guests_.end();) {
     const int before = report.guests_size();
     const auto said = guest_reports_.find(*name);
-    if (said != guest_reports_.end()) add(said->second, state, report);
+    if (said != guest_reports_.end()) report_guest(said->second, state, report);
     name = report.guests_size() == before ? open_guests_.erase(name) : std::next(name);
   }
-  for (const auto& [key, said] : transfer_reports_)
-    add(said.report, said.resumed_at, state, report);
+  for (const auto& [key, said] : transfer_reports_) report_transfer(key, said, state, report);
   return report;
 }
 
@@ -410,12 +430,12 @@ pb::PeerMessage::Report LocalWork::report_news(const ClusterState& state) {
   pb::PeerMessage::Report report;
   for (const std::string& name : std::exchange(guest_news_, {})) {
     const auto said = guest_reports_.find(name);
-    if (said != guest_reports_.end()) add(said->second, state, report);
+    if (said != guest_reports_.end()) report_guest(said->second, state, report);
   }
   for (const TransferKey& key : std::exchange(transfer_news_, {})) {
     const auto said = transfer_reports_.find(key);
     if (said == transfer_reports_.end()) continue;
-    add(said->second.report, said->second.resumed_at, state, report);
+    report_transfer(key, said->second, state, report);
   }
   return report;
 }

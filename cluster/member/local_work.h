@@ -50,12 +50,11 @@ class LocalWork {
   void hold(std::set<TaskId> jobs, const ClusterState& state, const LeaseHolder& lease, Time now,
             Effects& out);
 
-  // What the world says.
-  void take(const GuestReport& report);
+  // What the world says. `at` is the present, in the time of an outage (cluster/state/outages.h).
+  void take(const GuestReport& report, std::int64_t at = 0);
   // A forced quorum has fenced this guest. Ends it if an earlier Cluster service left it behind,
   // because the state may not know of it.
   void end_if_inherited(const GuestReport& report, Effects& out) const;
-  // `at` is the present, in the time of an outage (cluster/state/outages.h).
   void take(const TransferReport& report, std::int64_t at = 0);
   // What was said of the VM is said anew: of an older row it means nothing.
   void row_changed(const std::string& vm);
@@ -74,8 +73,16 @@ class LocalWork {
     TransferReport report;
     std::int64_t resumed_at = 0;
   };
+  struct GuestFailure {
+    std::uint64_t boot_id = 0;
+    std::int64_t at = 0;
+  };
 
   bool owns(const pb::Vm& vm) const;
+  void report_guest(const GuestReport& said, const ClusterState& state,
+                    pb::PeerMessage::Report& out) const;
+  void report_transfer(const TransferKey& key, const TransferStatus& said,
+                       const ClusterState& state, pb::PeerMessage::Report& out) const;
   void order_guest(const ClusterState& state, const std::string& name, Effects& out);
   void order_transfers(const ClusterState& state, const std::string& name, const LeaseHolder& lease,
                        Time now, Effects& out);
@@ -91,6 +98,8 @@ class LocalWork {
   std::map<std::string, GuestOrder> guests_;  // the last order of each guest here
   std::set<std::string> reissue_;             // guests to be ordered again, unchanged
   std::map<std::string, GuestReport> guest_reports_;
+  // The first report of each failure. A new order makes the hypervisor repeat that report.
+  std::map<std::string, GuestFailure> failures_;
   // The guests whose report may still matter to the leader. A full report looks only at these, so
   // that its cost does not grow with the guests that simply run.
   std::set<std::string> open_guests_;

@@ -148,7 +148,7 @@ void Member::Service::fail(std::string kind, std::string text) {
 void Member::Service::take(const GuestReport& event) {
   GuestReport report = event;
   report.error = state().names().in_message(report.error);
-  local_.take(report);
+  local_.take(report, wall_time() + state().cluster().passed_ns());
   if (report.epoch.recovery < peers_.recovery_epoch()) local_.end_if_inherited(report, *out_);
 }
 

@@ -56,7 +56,9 @@ enum class ApplyVersion : std::uint32_t {
   // snapshot. The JSON of hardware may be longer, and a network may be called "Cluster".
   // Unclustered VMs run without a lease and have start and stop actions. needs.h takes effect.
   kOutages = 12,
-  // 14: The rows record more of what happened to each guest.
+  // 14: A shutdown begins again when its guest can go on, and a hung guest can recover while its VM
+  // is busy. The outage of a failed guest begins at the failure, and a migration that has ended
+  // records a later restart of its lost guest. A VM records that its memory failed verification.
   kWitnesses = 13,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kWitnesses;

@@ -115,9 +115,12 @@ void add_summary(MigrationAccount& account, const pb::Task& task, bool is_record
   }
   for (std::string& outcome : outcomes_of(account.affected, account.now_ns))
     summary.push_back(std::move(outcome));
+  const bool has_restarted = task.job().restarted_elsewhere();
+  if (account.affected.empty() && has_restarted)
+    summary.emplace_back("The VM lost its memory and was restarted.");
   if (account.affected.empty() && account.downtime != 0) {
     summary.push_back("The downtime was " + span_text(account.downtime) + ".");
-  } else if (account.affected.empty() && is_recorded) {
+  } else if (account.affected.empty() && is_recorded && !has_restarted) {
     summary.emplace_back(task.complete() ? "The VM had no downtime."
                                          : "No downtime is recorded so far.");
   }

@@ -300,7 +300,8 @@ constexpr Property kMigrationProperties[] = {
      digest_match},
     {{.json = "restarted_elsewhere", .scenario = "restarted"},
      kFlag,
-     "True if the migration failed and the VM was restarted.",
+     "True if the migration did not succeed, and its guest was lost before the end and has been "
+     "restarted, on any node.",
      [](const Object& migration) -> Value { return migration.task->job().restarted_elsewhere(); }},
     {{.json = "rounds_record"},
      many(embedded(kRound)),

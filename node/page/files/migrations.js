@@ -68,9 +68,11 @@ function titleOf({vm, to, status, is_complete}) {
 }
 
 /** @param {Migration} migration */
-function figuresOf({total_ms, downtime_ms, is_complete, is_downtime_estimate, is_vm_down}) {
+function figuresOf({total_ms, downtime_ms, is_complete, is_downtime_estimate, is_vm_down, restarted_elsewhere}) {
   const downtime = downtime_ms ? `a downtime of ${is_downtime_estimate ? 'up to ' : ''}${durationText(downtime_ms)}` : 'no downtime';
-  return `It ${is_complete ? 'took' : 'has taken'} ${durationText(total_ms)}, with ${downtime}${is_vm_down ? ' so far' : ''}.`;
+  const time = `It ${is_complete ? 'took' : 'has taken'} ${durationText(total_ms)}`;
+  const figures = restarted_elsewhere && !downtime_ms ? `${time}.` : `${time}, with ${downtime}${is_vm_down ? ' so far' : ''}.`;
+  return restarted_elsewhere ? `${figures} The VM lost its memory and was restarted.` : figures;
 }
 
 /** @param {Migration} migration */

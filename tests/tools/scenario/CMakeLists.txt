@@ -9,4 +9,9 @@ target_compile_definitions(scenario_test PRIVATE
   FAILSIM_PROGRAM="$<TARGET_FILE:failsim>" FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_dependencies(scenario_test failsim)
 
+failsim_test(guest_fate_test
+  SOURCES guest_fate_test.cc pause_table_test.cc
+  LIBS incident scenario GTest::gmock
+  LABELS sim)
+
 add_subdirectory(incident)

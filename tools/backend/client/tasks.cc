@@ -66,18 +66,16 @@ json::object wait_for_digest(Client& client, const std::string& vm, std::uint64_
   }
 }
 
-// A migration whose source died may end before the cluster knows that: the target sees only a
-// closed connection. Where the VM is then is asked of the VM, until its guest answers or has a new
-// owner.
+// A migration may end before the cluster knows that its guest or its source node is lost. Waits
+// until the guest answers, or the cluster has noticed the loss.
 void settle_failure(Client& client, json::object& migration) {
   const auto deadline = client.clock().now() + client.limit();
-  const std::string target = "/v1/vms/" + percent_encoded(text_in(migration, "vm"));
+  const std::string name = text_in(migration, "vm");
+  const std::string target = "/v1/vms/" + percent_encoded(name);
   while (!flag_in(migration, "restarted_elsewhere") && client.clock().now() < deadline) {
     const json::object vm = as_object(patient_poll(client, target, milliseconds(0)));
-    const bool moved = text_in(vm, "owner_node") != text_in(migration, "from");
-    if (moved) migration["restarted_elsewhere"] = true;
-    const bool executes = enum_value_in(vm, "state") == kVmRunning;
-    if (moved || !executes || !is_null_in(vm, "guest")) return;
+    migration = migration_of_job(client, name, number_in(migration, "job_id"));
+    if (enum_value_in(vm, "state") != kVmRunning || !is_null_in(vm, "guest")) return;
     client.clock().sleep(kSettlePause);
   }
 }
@@ -87,15 +85,14 @@ void settle_failure(Client& client, json::object& migration) {
 void settle_downtime(Client& client, json::object& migration) {
   const auto deadline = client.clock().now() + kDowntimeWait;
   const std::string vm = text_in(migration, "vm");
-  const bool has_restarted = flag_in(migration, "restarted_elsewhere");
   // The last read comes after a pause, in which a node that lives has sent its measurement.
   for (bool is_settled = false; !is_settled && client.clock().now() < deadline;) {
-    const bool will_be_measured = flag_in(migration, "is_downtime_estimate") && !has_restarted;
+    const bool will_be_measured =
+        flag_in(migration, "is_downtime_estimate") && !flag_in(migration, "restarted_elsewhere");
     is_settled = !flag_in(migration, "is_vm_down") && !will_be_measured;
     client.clock().sleep(kSettlePause);
     migration = migration_of_job(client, vm, number_in(migration, "job_id"));
   }
-  if (has_restarted) migration["restarted_elsewhere"] = true;
 }
 
 }  // namespace
@@ -352,7 +349,7 @@ std::string migration_sentence(const json::object& migration) {
              ", but a page on the target differs from the page that was sent.";
     case kExitCanceled:
       return "The migration of " + vm + " from " + route + " was canceled; " +
-             (number_in(migration, "downtime_ms") == 0
+             (number_in(migration, "downtime_ms") == 0 && !flag_in(migration, "restarted_elsewhere")
                   ? "it stays on " + text_in(migration, "from") + "."
                   : vm_fate_sentence(migration));
     default:

@@ -82,7 +82,7 @@ json::object ended_migration(Client& client, const std::string& vm, std::uint64_
 std::string progress_line(const json::object& migration);
 
 // 0 moved and every page matches, 1 a page differs, 20 canceled, 21 failed and the VM is on the
-// source, 22 failed and restarted elsewhere.
+// source, 22 failed and the VM was restarted.
 int migration_exit(const json::object& migration);
 // One sentence about an ended migration.
 std::string migration_sentence(const json::object& migration);
