@@ -137,6 +137,9 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kForgetDataDisks, "forget-data-disks",
        "The loss of a volume reaches only the VMs whose first disk is on that volume.",
        "Dependencies: a VM needs the volume of each of its disks", "S38 L2"},
+      {Mistake::kHideRestart, "hide-restart",
+       "A migration whose guest was lost and restarted reports that the guest kept running.",
+       "Reports: a guest kept running only if its boot number is unchanged", "S40"},
   };
   return kTable;
 }

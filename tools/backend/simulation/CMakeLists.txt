@@ -14,6 +14,7 @@ add_library(sim STATIC
   post_copy.cc
   postponed.cc
   process.cc
+  restart_audit.cc
   shared_volume.cc
   simulated_power.cc
   trace.cc

@@ -21,6 +21,9 @@ class DependencyAudit {
   void message_arrived(NodeId from, Time now) {
     if (from < arrived_at_.size()) arrived_at_[from] = now;
   }
+  Time last_arrival_from(NodeId node) const {
+    return node < arrived_at_.size() ? arrived_at_[node] : kNever;
+  }
   // The simulation calls this once a second.
   void sample();
 

@@ -6,6 +6,7 @@
 
 #include "cluster/vm/saved_state.h"
 #include "cluster/vm/task_result.h"
+#include "tools/backend/simulation/restart_audit.h"
 #include "tools/backend/simulation/transfer.h"
 
 namespace failsim::sim {
@@ -188,6 +189,7 @@ void GuestRunner::destroy() {
     host_.observer().guest_stops(host_.process(), vm_);
     is_executing_ = false;
   }
+  if (guest_ != nullptr) host_.restart_audit().guest_ended(vm_, guest_->device().boot_id, host_);
   guest_.reset();
   pause_.reset();
   const std::uint64_t bytes = std::exchange(reserved_bytes_, 0);
@@ -283,6 +285,7 @@ void GuestRunner::resume_image() {
 
 void GuestRunner::present(DeviceState state) {
   guest_ = std::make_unique<Guest>(order_.config, std::move(state), host_.mistakes());
+  host_.restart_audit().guest_began(vm_, guest_->device().boot_id, host_);
   has_begun_ = false;
   phase_ = Phase::kPresent;
   dirty_rate_changed();

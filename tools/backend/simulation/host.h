@@ -33,6 +33,7 @@ namespace failsim::sim {
 
 class GuestRunner;
 class Receiver;
+class RestartAudit;
 class Sender;
 class Host;
 
@@ -65,6 +66,7 @@ struct HostWorld {
   Breakpoints& breakpoints;
   std::function<std::shared_ptr<Host>(NodeId)> host_of;  // null when no process runs there
   Mistakes mistakes;
+  RestartAudit& restart_audit;
 };
 
 // The machine of a host; it outlives the process.
@@ -129,6 +131,7 @@ class Host : public std::enable_shared_from_this<Host> {
   const HostQuality& quality() const { return world_.quality; }
   const DirtyRates& dirty_rates() const { return world_.dirty_rates; }
   history::Observer& observer() { return world_.observer; }
+  RestartAudit& restart_audit() { return world_.restart_audit; }
   Random& random() { return random_; }
   void report(Event event) { report_(std::move(event)); }
   // In this process, unless it is dead by then; when it is stopped, once it continues.

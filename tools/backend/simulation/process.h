@@ -93,6 +93,8 @@ class Process : public std::enable_shared_from_this<Process> {
   Time local_now() const { return world_.machine.clock.local(world_.queue.now()); }
 
   bool is_stopped() const { return is_stopped_; }
+  // Returns true if the event loop is frozen, or hangs at a failpoint.
+  bool is_held() const { return is_stopped_ || is_hung_; }
   const Member& member() const { return *member_; }
   Host& host() { return *host_; }
   const Host& host() const { return *host_; }
@@ -118,7 +120,6 @@ class Process : public std::enable_shared_from_this<Process> {
     std::vector<fault::Carried> following;
   };
 
-  bool is_held() const { return is_stopped_ || is_hung_; }
   void end_in_time();
   void go_on();
   void hang(Duration duration);

@@ -122,6 +122,7 @@ void World::install(const cli::InitialState& initial) {
 void World::check_periodically() {
   check_plans();
   dependency_audit_.sample();
+  restart_audit_.sample();
   queue_.after(kSecond, [this] { check_periodically(); });
 }
 

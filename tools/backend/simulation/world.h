@@ -30,6 +30,7 @@
 #include "tools/backend/simulation/host.h"
 #include "tools/backend/simulation/network.h"
 #include "tools/backend/simulation/process.h"
+#include "tools/backend/simulation/restart_audit.h"
 #include "tools/backend/simulation/shared_volume.h"
 #include "tools/backend/simulation/simulated_power.h"
 #include "tools/backend/simulation/trace.h"
@@ -176,6 +177,8 @@ class World {
   node::Power& power() { return power_.power(); }
   const node::Power& power() const { return power_.power(); }
   Network& network() { return network_; }
+  // Returns when a message of the node last reached another node.
+  Time last_arrival_from(NodeId node) const { return dependency_audit_.last_arrival_from(node); }
   SharedVolume& volume() { return volume_; }
   Disk& disk(NodeId node) { return *seats_.at(node).disk; }
   // The clock of the node's machine and what is wrong with it. After a change of the clock:
@@ -266,6 +269,7 @@ class World {
   Memory memory_;
   incident::ActionLog actions_;
   DependencyAudit dependency_audit_{*this};
+  RestartAudit restart_audit_{*this};
   SimulatedPower power_{*this, config_.listener};
 };
 

@@ -110,6 +110,10 @@ inline constexpr Rule kRules[] = {
      "A group without a VM fails over from an unreachable node only after that node has stopped "
      "treating the group as online",
      "This invariant is checked only in the simulation"},
+    {"S40",
+     "A migration that does not succeed reports a restart if its guest was lost before the end and "
+     "has booted again. It reports no restart of a guest that is still running",
+     "This invariant is checked only in the simulation"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",
