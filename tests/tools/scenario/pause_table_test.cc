@@ -101,7 +101,9 @@ std::vector<Pause> pauses_of(pb::Outage::Cause cause) {
     case pb::Outage::LEASE_EXPIRED:
       return {by_fault("freeze node-2,node-3")};
     case pb::Outage::LIVE_MIGRATION:
-      return {{"", attempt("migrate web --to node-2 --fault 'freeze target' --during move"),
+      return {{"",
+               "  - fault: failpoint blackout.begin terms=1*freeze(500ms)\n" +
+                   attempt("migrate web --to node-2"),
                "  - heal: all\n"}};
     case pb::Outage::GUEST_FAILURE:
       return {{"", attempt("guest hang web"), attempt("guest recover web")},
@@ -160,7 +162,7 @@ void expect_end(const std::string& text) {
   const Loaded loaded = read_scenario("s.yaml", text, "");
   ASSERT_TRUE(loaded.problems.empty()) << loaded.problems.front() << "\n" << text;
   UnfinishedWork work;
-  // A VM that is off has no guest that could crash.
+  // A VM that is off has no guest that could crash or migrate.
   const Outcome outcome =
       run_virtual(*loaded.scenario, {.skips_refused_faults = true, .spectator = &work});
   EXPECT_TRUE(outcome.violations.empty()) << outcome.violations.front().text << "\n" << text;
