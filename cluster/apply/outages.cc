@@ -118,7 +118,9 @@ void record_restart_in_jobs(Change& change, const pb::Vm& vm) {
       vm.boot_id() == change.row_before(vm).boot_id()) {
     return;
   }
-  const auto ended_in_outage = [start = outage->start_ns()](const pb::Task& task) {
+  // The outage may have begun for another cause, when the guest had already failed.
+  const std::int64_t start = std::min(outage->start_ns(), failure_time_of(change, vm));
+  const auto ended_in_outage = [start](const pb::Task& task) {
     return task.ended_wall_ns() > start;
   };
   const pb::Task* latest = change.state().last_migration(vm.name());

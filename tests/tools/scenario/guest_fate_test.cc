@@ -70,6 +70,13 @@ TEST(LostGuest, IsReportedByEveryMigrationThatEndedBeforeTheClusterKnew) {
   }
 }
 
+TEST(LostGuest, IsReportedWhenAnotherOutageBeginsBeforeItsRestart) {
+  evidence_after(std::string(kTransfer) +
+                 "- fault: guest-crash web\n- pause: 50ms\n- do: migrate cancel web\n"
+                 "- pause: 50ms\n- do: volume offline Volume1\n"
+                 "- expect: migration(web).restarted\n  within: 5s\n");
+}
+
 TEST(LostGuest, IsReportedWhenItRestartsLongAfterTheMigration) {
   const std::string is_down =
       "- pause: 10s\n- expect: migration(web).is_vm_down and not migration(web).restarted\n";
