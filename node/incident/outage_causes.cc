@@ -231,10 +231,11 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
   const std::int64_t start = outage.start_ns();
   const Duration detection = history_.detection_time(start);
   const auto during = between(vm.events, start, end_of(outage));
-  const auto reports = [&during](std::string_view phrase) {
-    return std::ranges::any_of(during, [phrase](const Record* event) {
+  const auto report_of = [&during](std::string_view phrase) -> const Record* {
+    const auto found = std::ranges::find_if(during, [phrase](const Record* event) {
       return field(*event, "reason").find(phrase) != std::string::npos;
     });
+    return found == during.end() ? nullptr : *found;
   };
   if (!during.empty() && during.front()->wall_time_ns() == start &&
       during.front()->context().is_requested() &&
@@ -243,23 +244,23 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
     return requested(
         event, is(event, "guest") ? sentence(event) : "An operator made " + vm.name + " fail.");
   }
-  if (reports("(CheckApplicationHealth)")) {
+  if (report_of("(CheckApplicationHealth)") != nullptr) {
     const auto earlier = between(vm.events, 0, start);
     const auto failed = std::find_if(earlier.rbegin(), earlier.rend(), [](const Record* event) {
       return field(*event, "does") == "fail-application";
     });
     if (failed != earlier.rend()) return requested(**failed, sentence(**failed));
   }
-  if (outage.is_estimate() && reports("lost quorum")) {
+  if (const Record* report = report_of("lost quorum"); outage.is_estimate() && report != nullptr) {
     // The cluster learns of this only when quorum returns, and the node measures it even later.
     outage.set_cause(pb::Outage::LEASE_EXPIRED);
     const std::int64_t without_quorum =
-        blame_.before(start, history_.lease_length(start) / 2 + detection / 2);
+        blame_.before(report->wall_time_ns(), history_.lease_length(start) / 2 + detection / 2);
     Draft& draft = cause_of_lost_lease(node, without_quorum);
     outage.set_start_ns(std::min(start, end_of_lease(draft.incident.start_ns)));
     return draft;
   }
-  // An estimate begins when the cluster reacts, which is after the restart delay.
+  // Below functional level 14, an estimate begins only after the restart delay.
   const auto delay =
       static_cast<Duration>(
           history_.value({ObjectKind::kResource, vm_resource(vm.name)}, "RestartDelay", start)
