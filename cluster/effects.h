@@ -108,12 +108,17 @@ struct Leaving {
   bool computer_stays_on = false;  // Only the Cluster service stops: unleased guests run on.
 };
 
+// The probe that Effects::probes_storage ordered has ended.
+struct StorageProbed {
+  bool has_succeeded = false;
+};
+
 // Only time has passed.
 struct Tick {};
 
 using Event =
     std::variant<Tick, MessageReceived, ClientAsks, ClientReads, GuestReport, TransferReport,
-                 Persisted, StorageFailed, ProcessDied, Leaving, GuestPause>;
+                 Persisted, StorageFailed, ProcessDied, Leaving, GuestPause, StorageProbed>;
 
 inline bool is_heartbeat(const Event& event) {
   const auto* received = std::get_if<MessageReceived>(&event);
@@ -181,7 +186,7 @@ struct TransferOrder {
   pb::VmConfig config;
   pb::MigrationParameters parameters;
   bool is_suspended = false;  // with kStream
-  bool post_copy = false;     // with kFinish; with kDrop at the target: the guest lacks pages, lose it
+  bool post_copy = false;     // with kFinish; with kDrop at the target: give the guest up
   std::string vm_id = {};
   std::uint64_t link_bytes_per_second = 0;  // MigrationLinkSpeed; 0 = the hypervisor's own speed
 };
@@ -202,11 +207,15 @@ struct Effects {
   std::optional<Time> lease_until;       // the new lease deadline of this node, when it changed
   std::vector<Fact> trace;
   std::vector<std::uint64_t> new_events;  // numbers of event records applied in this step
+  // The world probes the Cluster Shared Volume at once, and delivers one StorageProbed when the
+  // volume has answered or the request is lost. That can take arbitrarily long.
+  bool probes_storage = false;
 
   void clear() { *this = Effects(); }
   bool empty() const {
     return send_now.empty() && durable.empty() && after.empty() && guests.empty() &&
-           transfers.empty() && !lease_until && trace.empty() && new_events.empty();
+           transfers.empty() && !lease_until && trace.empty() && new_events.empty() &&
+           !probes_storage;
   }
 };
 

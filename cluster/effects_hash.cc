@@ -21,7 +21,7 @@ class EffectsHash {
 
   void add(const Effects& effects) {
     const auto& [send_now, durable, sequence, after, guests, transfers, lease_until, trace,
-                 new_events] = effects;
+                 new_events, probes_storage] = effects;
     add_as_sent(send_now);
     add(durable);
     add(sequence);
@@ -31,6 +31,7 @@ class EffectsHash {
     add_optional(lease_until);
     add_all(trace);
     add_all(new_events);
+    if (probes_storage) add(probes_storage);
   }
 
  private:

@@ -67,6 +67,9 @@ struct Encoder {
   void operator()(const Leaving& event) const {
     to.mutable_leaving()->set_computer_stays_on(event.computer_stays_on);
   }
+  void operator()(const StorageProbed& event) const {
+    to.mutable_storage_probed()->set_has_succeeded(event.has_succeeded);
+  }
   void operator()(const GuestPause& event) const {
     const auto& [vm, epoch, boot_id, cause, since, until] = event;
     pb::RecordedEvent::GuestPause& pause = *to.mutable_guest_pause();
@@ -141,6 +144,8 @@ std::optional<Event> decode_event(const pb::RecordedEvent& recorded) {
                          recorded.process_died().left(), recorded.process_died().computer_is_on()};
     case pb::RecordedEvent::kLeaving:
       return Leaving{recorded.leaving().computer_stays_on()};
+    case pb::RecordedEvent::kStorageProbed:
+      return StorageProbed{recorded.storage_probed().has_succeeded()};
     case pb::RecordedEvent::kGuestPause:
       return decode(recorded.guest_pause());
     case pb::RecordedEvent::EVENT_NOT_SET:

@@ -105,6 +105,7 @@ Result<std::vector<pb::JournalRecord>> Volume::journal(const std::string& vm) co
 
 pb::VolumeReply Volume::perform(const pb::VolumeRequest& request) {
   if (failure_) return broken(*failure_);
+  if (request.has_probe()) return {};
   if (request.has_raise_recovery_epoch()) return raise_recovery_epoch(request);
 
   if (!is_valid_name(request.vm())) {
@@ -310,6 +311,19 @@ std::optional<pb::VolumeReply> Volume::raise_to(std::uint64_t recovery_epoch) {
 pb::VolumeReply Volume::broken(const Error& error) {
   if (!failure_) failure_ = error;
   return refusal(Code::kWriteFault, failure_->message);
+}
+
+pb::VolumeRequest probe_request() {
+  pb::VolumeRequest request;
+  request.mutable_probe();
+  return request;
+}
+
+// The volume process of an older release refuses a probe for its lack of a VM name, but it checks
+// its disk first.
+bool has_probe_succeeded(const pb::VolumeReply& reply) {
+  const auto code = static_cast<Code>(reply.code());
+  return code == Code::kOk || code == Code::kInvalidData;
 }
 
 std::optional<std::string> check_journal(const std::vector<pb::JournalRecord>& records) {

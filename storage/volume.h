@@ -16,6 +16,8 @@
 //   is
 //     then 1 again;
 //   - RaiseRecoveryEpoch succeeds only if the volume's is exactly `from` and `to` is greater.
+//
+// A Probe is exempt from all of these rules, and changes nothing.
 #pragma once
 
 #include <cstdint>
@@ -85,6 +87,10 @@ class Volume {
   VolumeContents contents_;
   std::optional<Error> failure_;
 };
+
+pb::VolumeRequest probe_request();
+// Returns true if the reply to probe_request() comes from a volume whose disk works.
+bool has_probe_succeeded(const pb::VolumeReply& reply);
 
 // Says what is wrong with the journal of one VM, or nothing: epochs only rise, every append is of
 // the epoch registered last, boots do not come back within one recovery epoch, and counters go up

@@ -17,6 +17,7 @@
 #include "cluster/migration/progress.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/log_data.h"
+#include "cluster/state/migration_check.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {
@@ -402,8 +403,13 @@ void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
     error = Error{Code::kNodeNotAvailable, node.name() + " is no longer Up.",
                   "Choose another node: 'failsim node list'."};
   }
+  VMTaskResult result = VMTaskResult::kUnexpectedError;
+  if (version() >= ApplyVersion::kWitnesses && command_.vm_step().target_lacks_storage()) {
+    error = target_lacks_storage(state_, vm, node.id());
+    result = VMTaskResult::kDiskRelatedError;
+  }
   if (error) {
-    complete(task, VMTaskResult::kUnexpectedError, *error);
+    complete(task, result, *error);
     note_failed_move(*this, vm, node.id(), error->message, false);
     return begin(vm, VmMethod::kStartUp, 0);
   }

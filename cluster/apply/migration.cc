@@ -361,9 +361,15 @@ void apply_abort_migration(Change& change, const pb::Command::AbortMigration& co
   if (!job_of.has_value()) return;
   const std::uint32_t phase = job_of->task.job().phase();
   const bool stands = phase == command.phase() || change.makes(Mistake::kApplyUnguarded);
-  if (phase == 0 || !stands) return change.too_late();
+  const bool fails_over =
+      change.version() >= ApplyVersion::kWitnesses && !command.restart_on().empty();
+  if ((phase == 0 && !fails_over) || !stands) return change.too_late();
   // Pages that are given up: the target stops the guest, which is then started from its disk.
-  const bool is_memory_lost = pages_follow(job_of->vm, job_of->task);
+  const bool is_memory_lost = fails_over || pages_follow(job_of->vm, job_of->task);
+  if (fails_over) {
+    *job_of->task.mutable_job()->mutable_restart_on() = command.restart_on();
+    change.state().put(job_of->task);
+  }
   const auto result = task_result_of(command.task_result());
   change.end_migration(job_of->vm, MigrationState::kFailure, JobState::kException,
                        result.value_or(VMTaskResult::kUnexpectedError),

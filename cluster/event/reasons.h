@@ -26,6 +26,7 @@ constexpr bool is_failover(std::string_view reason) {
 inline constexpr std::string_view kOwnerGone = "its owner is gone";
 inline constexpr std::string_view kMayRunAgain = "it was off and may run again";
 inline constexpr std::string_view kIsNotUp = " is not Up";
+inline constexpr std::string_view kLacksStorage = " cannot reach the Cluster Shared Volume";
 inline constexpr std::string_view kResourceFailedThere = "a resource failed too often there";
 inline constexpr std::string_view kRestoredFromSnapshot = "restored from a snapshot";
 inline constexpr std::string_view kRestartedInPlace = ", restarted in place";

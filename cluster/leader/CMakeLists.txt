@@ -10,4 +10,6 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/plan_commands.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/scheduler.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/storage_check.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/target_storage.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/transition_watch.cc)

@@ -33,6 +33,7 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   networks_ = {};
   guests_.elected(applied);
   migrations_.elected();
+  storage_.elected();
   cold_start_.elected(state);
   scheduler_.elected(state);
   resources_.elected();
@@ -55,6 +56,7 @@ void Coordinator::look_at(const ClusterState& state, const std::string& name) {
   const pb::Vm* vm = state.vm(name);
   due_.insert(name);
   unsettled_.erase(name);
+  if (vm == nullptr) storage_.forget(name);
   if (vm != nullptr && is_unsettled(state, *vm)) unsettled_.insert(name);
   resources_.group_changed(state, name);
   turns_.vm_changed(state, name);
@@ -72,6 +74,11 @@ void Coordinator::report(NodeId from, Incarnation incarnation,
     due_.insert(transfer.vm());
   }
   if (!report.pauses().empty()) *pauses_[from].mutable_guests() = report.pauses();
+}
+
+void Coordinator::storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply) {
+  is_idle_ = false;
+  for (std::string& vm : storage_.take(from, reply)) due_.insert(std::move(vm));
 }
 
 void Coordinator::applied(const ClusterState& state, const Applied& applied, Index index) {
@@ -117,6 +124,7 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
     migrations_.decide(decision, *vm);
     if (auto failure = guests_.decide(decision, *vm))
       scheduler_.guest_failed(name, *std::move(failure));
+    storage_.decide(decision, *vm);
     // Its failover may be waiting for a report of the migration's target.
     if (vm->job() != 0 && !owner_lives(view.state, *vm)) scheduler_.reconsider(view.state, name);
   }

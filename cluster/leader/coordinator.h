@@ -4,6 +4,7 @@
 //   node_watch.h           nodes that come and go
 //   guest_watch.h          operations of VMs, and guests that were lost
 //   migration_conductor.h  migrations whose next condition has come
+//   target_storage.h       moves whose target node has to reach the Cluster Shared Volume
 //   scheduler.h            every start, stop and move of a group, as the planner decides it
 //   resource_watch.h       resources whose properties say how they behave
 //   transition_watch.h           what takes time for a VM, and shared volumes
@@ -31,6 +32,7 @@
 #include "cluster/leader/node_watch.h"
 #include "cluster/leader/resource_watch.h"
 #include "cluster/leader/scheduler.h"
+#include "cluster/leader/target_storage.h"
 #include "cluster/leader/transition_watch.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/proto/message.pb.h"
@@ -51,6 +53,7 @@ class Coordinator {
   // This member was elected: everything is looked at anew.
   void elected(const ClusterState& state, Index applied);
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
+  void storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply);
   void applied(const ClusterState& state, const Applied& applied, Index index);
   void proposed(const Proposal& proposal, Index index);
   // Adds to a command about to be proposed how far the migrations are that it may end, when
@@ -62,6 +65,7 @@ class Coordinator {
   }
 
   std::vector<Proposal> decide(const LeaderView& view);
+  std::map<NodeId, std::uint64_t> take_storage_probes() { return storage_.take_requests(); }
   // Returns true if decide() would do nothing for a leader that holds a lease: the last call
   // proposed nothing, no report or entry has arrived since, and no deadline has passed.
   bool is_idle(Time now) const { return is_idle_ && now < next_look_; }
@@ -79,6 +83,7 @@ class Coordinator {
   NetworkWatch networks_;
   GuestWatch guests_;
   MigrationConductor migrations_;
+  TargetStorage storage_;
   ColdStart cold_start_;
   Scheduler scheduler_;
   ResourceWatch resources_;

@@ -72,6 +72,16 @@ class Decision {
   void propose_all(std::vector<std::string> keys, pb::Command command) {
     proposals_.push_back({std::move(keys), std::move(command)});
   }
+  // Returns the command that this decision proposes under `key` alone, or null. The pointer is
+  // valid until the next proposal or withdrawal.
+  pb::Command* proposal(const std::string& key) {
+    const auto found = find(key);
+    return found == proposals_.end() ? nullptr : &found->command;
+  }
+  // Takes that command back.
+  void withdraw(const std::string& key) {
+    if (const auto found = find(key); found != proposals_.end()) proposals_.erase(found);
+  }
   // Something can be decided at this time although nothing is heard until then.
   void look_again_at(Time time) { look_again_at_ = std::min(look_again_at_, time); }
 
@@ -90,6 +100,12 @@ class Decision {
   Time next_look() const { return look_again_at_; }
 
  private:
+  std::vector<Proposal>::iterator find(const std::string& key) {
+    return std::ranges::find_if(proposals_, [&key](const Proposal& one) {
+      return one.keys.size() == 1 && one.keys.front() == key;
+    });
+  }
+
   const LeaderView& view_;
   const std::map<std::string, Index>& on_their_way_;
   const Duration detection_time_;

@@ -69,6 +69,10 @@ pb::Command restart(const pb::Vm& vm, const pb::Node& target, const std::string&
 
 }  // namespace
 
+std::string step_key(const std::string& vm) {
+  return "step/" + vm;
+}
+
 void GuestWatch::elected(Index applied) {
   said_.clear();
   changed_at_.clear();
@@ -138,7 +142,7 @@ std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, cons
   const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
   const bool has_come = satisfies(condition, wait) || (hangs && wait == GuestCondition::kRunning);
   if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return std::nullopt;
-  decision.propose("step/" + vm.name(), step_done(vm));
+  decision.propose(step_key(vm.name()), step_done(vm));
   return std::nullopt;
 }
 
@@ -150,7 +154,7 @@ std::optional<planner::GuestFailure> GuestWatch::decide_lost(Decision& decision,
   const bool image_lost = said.guest.condition() == pb::CONDITION_IMAGE_LOST;
   const bool starts_cold = image_lost && is_restoring(vm);
   if (vm.has_operation() && vm.operation().task() != 0 && !starts_cold) {
-    decision.propose("step/" + vm.name(), step_failed(vm, said.guest));
+    decision.propose(step_key(vm.name()), step_failed(vm, said.guest));
     return std::nullopt;
   }
   if (starts_cold) {

@@ -51,4 +51,7 @@ class GuestWatch {
   Index elected_at_ = 0;                     // what was applied then
 };
 
+// Returns the key of the proposals that end a step of the VM's operation.
+std::string step_key(const std::string& vm);
+
 }  // namespace failsim

@@ -32,19 +32,6 @@ MigrationState phase_of(const pb::MigrationJob& job) {
 // ---- Commands: each carries the job, attempt and phase it was decided on
 // --------------------------
 
-pb::Command abort_of(const pb::Task& task, VMTaskResult result, Code error, std::string message) {
-  pb::Command command;
-  pb::Command::AbortMigration& abort = *command.mutable_abort_migration();
-  abort.set_vm(task.job().vm());
-  abort.set_job(task.id());
-  abort.set_attempt(task.job().attempt());
-  abort.set_phase(task.job().phase());
-  abort.set_task_result(static_cast<std::uint32_t>(result));
-  abort.set_error(static_cast<std::uint32_t>(error));
-  abort.set_message(std::move(message));
-  return command;
-}
-
 pb::Command advance_of(const pb::Task& task, MigrationState to) {
   pb::Command command;
   pb::Command::AdvanceMigration& advance = *command.mutable_advance_migration();
@@ -158,6 +145,19 @@ pb::Command give_up_too_late(const pb::Task& task, const ClusterNames& names) {
 
 std::string migration_key(const std::string& vm) {
   return "job/" + vm;
+}
+
+pb::Command abort_of(const pb::Task& task, VMTaskResult result, Code error, std::string message) {
+  pb::Command command;
+  pb::Command::AbortMigration& abort = *command.mutable_abort_migration();
+  abort.set_vm(task.job().vm());
+  abort.set_job(task.id());
+  abort.set_attempt(task.job().attempt());
+  abort.set_phase(task.job().phase());
+  abort.set_task_result(static_cast<std::uint32_t>(result));
+  abort.set_error(static_cast<std::uint32_t>(error));
+  abort.set_message(std::move(message));
+  return command;
 }
 
 pb::Command abort_without_owner(const pb::Vm& vm, const pb::Task& task, const ClusterNames& names) {

@@ -20,6 +20,7 @@
 #include <string>
 #include <utility>
 
+#include "cluster/base/error.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/time.h"
 #include "cluster/leader/decision.h"
@@ -27,6 +28,7 @@
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/cluster_state.h"
+#include "cluster/vm/task_result.h"
 
 namespace failsim {
 
@@ -83,6 +85,8 @@ class MigrationConductor {
 
 // The key of a job's proposals.
 std::string migration_key(const std::string& vm);
+// Returns the command that aborts the job in its present phase.
+pb::Command abort_of(const pb::Task& task, VMTaskResult result, Code error, std::string message);
 // For a migration of a VM whose owner died when no other node has room for it.
 pb::Command abort_without_owner(const pb::Vm& vm, const pb::Task& task, const ClusterNames& names);
 

@@ -13,4 +13,5 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/service.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/service_senders.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/state_audit.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/state_snapshot.cc)
+  ${CMAKE_CURRENT_SOURCE_DIR}/state_snapshot.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/storage_prober.cc)

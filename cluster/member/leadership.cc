@@ -51,6 +51,10 @@ void Leadership::report(NodeId from, Incarnation incarnation,
   if (holds()) coordinator_.report(from, incarnation, report);
 }
 
+void Leadership::storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply) {
+  if (holds()) coordinator_.storage_probed(from, reply);
+}
+
 void Leadership::applied(Time now, const pb::Command& command, const Applied& applied, Index index) {
   grantor_.applied(replica_.state(), command, now);
   if (holds()) coordinator_.applied(replica_.state(), applied, index);
@@ -186,6 +190,14 @@ void Leadership::decide(Time now, bool leased, raft::Output& out) {
     if (index.has_value()) replica_.check_proposed(*index);
   }
   hand_over(now, out);
+}
+
+std::vector<pb::PeerMessage> Leadership::take_storage_probes() {
+  std::vector<pb::PeerMessage> messages;
+  for (const auto& [node, number] : coordinator_.take_storage_probes()) {
+    messages.emplace_back(peers_.envelope(node)).mutable_storage_probe()->set_number(number);
+  }
+  return messages;
 }
 
 // Who should lead may be unable to win, and every attempt costs an election: they are rare.

@@ -48,6 +48,7 @@ class Leadership {
   void snapshot_installed() { grantor_.snapshot_installed(); }
   // The rest is ignored unless it holds.
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
+  void storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply);
   // Leases and reads that are asked for; returns what can be answered at once.
   std::vector<pb::PeerMessage> lease_asked(Time now, NodeId from, Incarnation incarnation,
                                            const pb::PeerMessage::LeaseRequest& request,
@@ -61,6 +62,8 @@ class Leadership {
   std::vector<pb::PeerMessage> answers(Time now, raft::Output& out);
   // Proposes what is to be done now; `leased`: this member holds a lease.
   void decide(Time now, bool leased, raft::Output& out);
+  // Returns the requests for probes that decide() has made since the last call.
+  std::vector<pb::PeerMessage> take_storage_probes();
   // The index of the command in the log; nothing if it was not taken.
   std::optional<Index> propose(Time now, pb::Command command, raft::Output& out);
   // When deciding again can bring something new although nothing was heard.

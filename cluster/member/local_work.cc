@@ -298,7 +298,7 @@ void LocalWork::order_transfers(const ClusterState& state, const std::string& na
     wanted.peer = job.source();
     const bool ended = job.phase() > static_cast<std::uint32_t>(MigrationState::kMove);
     wanted.stage = ended ? TransferStage::kDrop : TransferStage::kPrepare;
-    wanted.post_copy = ended && job.post_copy();
+    wanted.post_copy = ended && (job.post_copy() || !job.restart_on().empty());
     order({task->id(), TransferRole::kTarget}, wanted, out);
   }
   if (job.source() == self_ && job.source_incarnation() == incarnation_) {

@@ -174,6 +174,10 @@ void Member::Service::report_pauses() {
   send(std::move(message));
 }
 
+void Member::Service::take(const StorageProbed& event) {
+  if (!failed_ && !leaving_) send_if_any(prober_.probed(event, *out_));
+}
+
 void Member::Service::take(const Persisted& event) {
   const std::uint64_t mark = unwritten_.written(event.sequence);
   if (mark != 0 && !failed_) raft_.persisted(now_, mark, log_);
@@ -223,6 +227,10 @@ void Member::Service::receive(const pb::PeerMessage& message) {
       return receive_lease_grant(message.lease_grant());
     case pb::PeerMessage::kReport:
       return leadership_.report(from, message.incarnation(), message.report());
+    case pb::PeerMessage::kStorageProbe:
+      return send_if_any(prober_.asked(from, message.storage_probe().number(), *out_));
+    case pb::PeerMessage::kStorageProbeReply:
+      return leadership_.storage_probed(from, message.storage_probe_reply());
     case pb::PeerMessage::kEvidence:
       return receive_evidence(message.evidence());
     case pb::PeerMessage::kForward:
@@ -357,6 +365,7 @@ void Member::Service::settle_log() {
     notice_leader();
     if (has_proofs()) send(leadership_.answers(now_, log_));
     if (!leaving_) leadership_.decide(now_, lease_.in_force(now_), log_);
+    send(leadership_.take_storage_probes());
     if (std::exchange(log_.wants_snapshot, false)) {
       const pb::LogStart position = raft_.position_of(replica_.applied());
       raft_.provide_snapshot(now_, snapshot_of(state(), position), log_);

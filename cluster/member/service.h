@@ -18,6 +18,7 @@
 #include "cluster/member/pause_reporter.h"
 #include "cluster/member/peers.h"
 #include "cluster/member/replica.h"
+#include "cluster/member/storage_prober.h"
 #include "cluster/member/unwritten.h"
 #include "cluster/membership/failure_detector.h"
 #include "cluster/membership/known_processes.h"
@@ -68,6 +69,7 @@ class Member::Service {
   void take(const ProcessDied& event);
   void take(const Leaving& event);
   void take(const GuestPause& event);
+  void take(const StorageProbed& event);
 
   // Messages.
   void refuse_version(const pb::PeerMessage& message);
@@ -132,6 +134,7 @@ class Member::Service {
   LeaseHolder lease_;
   LocalWork local_;
   PauseReporter pauses_;
+  StorageProber prober_{peers_};
   LastSeen last_seen_;
   ClientDesk clients_;
   Leadership leadership_;

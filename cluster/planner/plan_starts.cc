@@ -235,11 +235,27 @@ void Planner::find_no_node(const Demand& demand) {
   act({Kind::kMarkStranded, &group, demand.trigger, kNoNode, lacks_memory ? "" : obstacle.reason});
 }
 
+// A restart in place cannot help a VM whose migration was aborted because the new owner lost the
+// Cluster Shared Volume. Returns true if the VM fails over to a node that has reached the volume.
+bool Planner::leave_owner_without_storage(const pb::Vm& vm) {
+  const pb::Task* arrival = vm.origin() == pb::ORIGIN_IMAGE ? state_.task(vm.image_job()) : nullptr;
+  if (arrival == nullptr || arrival->job().restart_on().empty()) return false;
+  Demand demand = placement().demand(vm, pb::TRIGGER_FAILOVER, Way::kStart);
+  demand.allowed.assign(arrival->job().restart_on().begin(), arrival->job().restart_on().end());
+  const std::optional<NodeId> target = placement().best(demand);
+  if (!target) return false;
+  placement().assign(demand, *target);
+  act({Kind::kRestart, &vm, pb::TRIGGER_FAILOVER, *target,
+       state_.names().node(vm.owner()) + std::string(kLacksStorage)});
+  return true;
+}
+
 // RestartAction and RestartThreshold decide whether the guest restarts here, elsewhere or later.
 void Planner::recover_guest(const pb::Vm& vm, const GuestFailure& failure) {
   if (!owner_lives(state_, vm) || is_pending(vm)) return;
   visited_.insert(&vm);
   ++departures_[vm.owner()].moving;
+  if (leave_owner_without_storage(vm)) return;
   const Recovery recovery = recovery_of(state_, vm_resource(vm.name()), vm.restarts_ns(),
                                         observed_.now, version_in_force(state_));
   const Duration delay =

@@ -60,6 +60,7 @@ class Planner {
   void assign(const Demand& demand, NodeId target, bool stays_off);
   void find_no_node(const Demand& demand);
   bool preempt_for(const Demand& demand);
+  bool leave_owner_without_storage(const pb::Vm& vm);
   void mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger);
 
   // ---- plan_moves.cc ----

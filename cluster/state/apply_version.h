@@ -59,6 +59,7 @@ enum class ApplyVersion : std::uint32_t {
   // 14: A shutdown begins again when its guest can go on, and a hung guest can recover while its VM
   // is busy. The outage of a failed guest begins at the failure, and a migration that has ended
   // records a later restart of its lost guest. A VM records that its memory failed verification.
+  // A move can fail because its target lacks storage, even after a live migration has completed.
   kWitnesses = 13,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kWitnesses;

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "cluster/base/units.h"
+#include "cluster/event/reasons.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/vm_row.h"
@@ -224,6 +225,15 @@ std::optional<Error> new_obstacle(const ClusterState& state, const pb::Migration
     if (refusal.filter != kNotPaused || !is_moving) return std::move(refusal.error);
   }
   return std::nullopt;
+}
+
+Error target_lacks_storage(const ClusterState& state, const pb::Vm& vm, NodeId target) {
+  const std::string outcome = vm.owner() == target ? "loses its memory and restarts on another node"
+                                                   : "stays on " + state.names().node(vm.owner());
+  return {Code::kOperationAborted,
+          "The target " + state.names().node(target) + std::string(kLacksStorage) + ", so VM '" +
+              vm.name() + "' " + outcome + ".",
+          "Restore that node's access to the volume, or choose another node."};
 }
 
 CheckReturn check_return(const std::vector<FailedCheck>& failed) {

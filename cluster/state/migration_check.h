@@ -65,4 +65,7 @@ CheckReturn check_return(const std::vector<FailedCheck>& failed);
 // All of them as one error, with the code and the advice of the first.
 Error joined(const std::vector<FailedCheck>& failed);
 
+// Returns the error of a move whose target node has failed its probes of the volume.
+Error target_lacks_storage(const ClusterState& state, const pb::Vm& vm, NodeId target);
+
 }  // namespace failsim

@@ -26,9 +26,10 @@ struct Asked {
   Passage to_node;
 };
 
+// A probe asks whether a write would succeed.
 bool writes(const pb::VolumeRequest& request) {
   return request.has_register_() || request.has_append() || request.has_write_state() ||
-         request.has_delete_files() || request.has_drop_state();
+         request.has_delete_files() || request.has_drop_state() || request.has_probe();
 }
 
 pb::VolumeReply failure(Code code, const char* message) {

@@ -60,7 +60,7 @@ struct HypervisorConfig {
 
 class Hypervisor {
  public:
-  using Reported = std::variant<GuestReport, TransferReport, GuestPause>;
+  using Reported = std::variant<GuestReport, TransferReport, GuestPause, StorageProbed>;
   using Report = std::function<void(Reported)>;
 
   // Opens the data port; an error says which address and port were refused and why.
@@ -69,6 +69,8 @@ class Hypervisor {
 
   virtual void order(const GuestOrder& order) = 0;
   virtual void order(const TransferOrder& order) = 0;
+  // Returns at once. StorageProbed is reported when the Cluster Shared Volume has answered.
+  virtual void probe_storage() = 0;
   // Guests execute only while CLOCK_BOOTTIME is before `until`; each compares it itself at the
   // start of every quantum. Unleased guests are exempt.
   virtual void set_lease(Time until) = 0;

@@ -4,6 +4,7 @@
 
 #include "cluster/migration/told_habit.h"
 #include "node/base/boottime.h"
+#include "storage/volume.h"
 
 namespace failsim::node {
 namespace {
@@ -67,6 +68,12 @@ HypervisorImpl::~HypervisorImpl() {
 
 void HypervisorImpl::order(const GuestOrder& order) {
   if (has_service_.load()) scheduler_->order(order);
+}
+
+void HypervisorImpl::probe_storage() {
+  seams_.volume->submit(probe_request(), [this](const pb::VolumeReply& reply) {
+    report_(StorageProbed{has_probe_succeeded(reply)});
+  });
 }
 
 void HypervisorImpl::set_lease(Time until) {

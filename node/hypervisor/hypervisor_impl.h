@@ -35,6 +35,7 @@ class HypervisorImpl : public Hypervisor {
 
   void order(const GuestOrder& order) override;
   void order(const TransferOrder& order) override;
+  void probe_storage() override;
   void set_lease(Time until) override;
   pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const override;
   std::size_t guest_count() const override { return scheduler_->guest_count(); }

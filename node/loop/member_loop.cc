@@ -135,6 +135,7 @@ void MemberLoop::perform(Effects& effects) {
   if (effects.lease_until) outside_.set_lease(*effects.lease_until);
   for (const TransferOrder& order : effects.transfers) outside_.transfer(order);
   for (const GuestOrder& order : effects.guests) outside_.guest(order);
+  if (effects.probes_storage) outside_.probe_storage();
   for (const StepLogLine& line : log_lines_of_step(member_, effects)) log(line.level, line.text);
   if (effects.durable.applied || !effects.new_events.empty()) {
     has_applied_ = true;

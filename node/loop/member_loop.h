@@ -35,6 +35,7 @@ class MemberLoop {
     std::function<void(Time)> set_lease;
     std::function<void(const TransferOrder&)> transfer;
     std::function<void(const GuestOrder&)> guest;
+    std::function<void()> probe_storage;
     std::function<void()> state_changed;  // after a turn that applied something
     // Once: the member takes no part any more.
     std::function<void(const std::string& reason)> member_failed;

@@ -163,6 +163,7 @@ MemberLoop::Outside Runtime::outside() {
   outside.set_lease = [this](Time until) { hypervisor_->set_lease(until); };
   outside.transfer = [this](const TransferOrder& order) { hypervisor_->order(order); };
   outside.guest = [this](const GuestOrder& order) { hypervisor_->order(order); };
+  outside.probe_storage = [this] { hypervisor_->probe_storage(); };
   outside.state_changed = [this] {
     api_->state_changed();
     drop_pages_of_the_gone();

@@ -103,6 +103,7 @@ std::vector<std::function<void(Effects&)>> changes() {
       [](E& e) { e.transfers.emplace_back().parameters.set_max_rounds(1); },
       [](E& e) { e.transfers.emplace_back().is_suspended = true; },
       [](E& e) { e.transfers.emplace_back().post_copy = true; },
+      [](E& e) { e.probes_storage = true; },
       [](E& e) { e.lease_until = 0; },
       [](E& e) { e.lease_until = kSecond; },
       [](E& e) {

@@ -93,6 +93,22 @@ TYPED_TEST(AnyVolume, AppendsWhatItsRegisteredOwnerCounts) {
   EXPECT_EQ(this->records("web"), 3u);
 }
 
+TYPED_TEST(AnyVolume, AProbeLeavesTheOwnerRegistered) {
+  this->ask(register_request("web", kFirst));
+  EXPECT_EQ(this->ask(probe_request()), Code::kOk);
+  EXPECT_TRUE(has_probe_succeeded(this->reply_));
+  EXPECT_EQ(this->records("web"), 1u);
+  EXPECT_EQ(this->ask(append_request("web", kFirst, 1)), Code::kOk);
+}
+
+// An older release does not know the body of a probe, and so it sees an empty request.
+TYPED_TEST(AnyVolume, TheRefusalOfAnOlderReleaseCountsAsASuccessfulProbe) {
+  pb::VolumeRequest request = probe_request();
+  request.clear_body();
+  EXPECT_NE(this->ask(request), Code::kOk);
+  EXPECT_TRUE(has_probe_succeeded(this->reply_));
+}
+
 TYPED_TEST(AnyVolume, AcknowledgesTheSameCounterAgainWithoutASecondRecord) {
   this->ask(register_request("web", kFirst));
   this->ask(append_request("web", kFirst, 1));

@@ -6,5 +6,6 @@ failsim_test(failover_test
     migration_conductor_test.cc
     node_watch_test.cc
     scheduler_test.cc
+    target_storage_test.cc
   LIBS cluster
   LABELS unit)

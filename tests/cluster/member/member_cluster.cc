@@ -119,6 +119,7 @@ void MemberCluster::perform(NodeId id, Effects& effects) {
   for_each_sent(effects.send_now, [this](const auto& one) { network_.push_back(one); });
   for (const TransferOrder& order : effects.transfers) node.transfers[order.vm][order.role] = order;
   for (const GuestOrder& order : effects.guests) obey(id, order);
+  if (effects.probes_storage) events_.emplace_back(id, StorageProbed{true});
   if (!effects.durable.empty()) {
     write(node, effects.durable);
     events_.emplace_back(id, Persisted{effects.sequence});

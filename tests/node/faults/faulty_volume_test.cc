@@ -111,6 +111,15 @@ TEST_F(FaultyVolumeTest, AVolumeThatRefusesWritesStillReads) {
   EXPECT_EQ(await(4).back().code(), 0u);
 }
 
+TEST_F(FaultyVolumeTest, AProbeFailsWhileWritesFail) {
+  inject("volume-fail");
+  submit(probe_request());
+  EXPECT_FALSE(has_probe_succeeded(await(1).back()));
+  heal();
+  submit(probe_request());
+  EXPECT_TRUE(has_probe_succeeded(await(2).back()));
+}
+
 TEST_F(FaultyVolumeTest, ANodeThatStopsAnswersWhatIsHeld) {
   register_owner();
   await(1);

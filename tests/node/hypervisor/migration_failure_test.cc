@@ -65,6 +65,33 @@ class MigrationFailure : public testing::Test {
   TestNode two{volume, 2, 256 * kMebibyte};
 };
 
+TEST_F(MigrationFailure, ATargetWithoutStorageIsNotConfirmedAndGivesItsGuestUp) {
+  prepare();
+  two.hypervisor().probe_storage();
+  two.await_that([&] { return two.has_reported_storage_access(); });
+  one.order(vm.transfer(kSource, kStream, 2));
+  one.await(pb::TRANSFER_CONVERGED);
+  one.order(vm.transfer(kSource, kFinish, 2));
+  two.await(pb::TRANSFER_HOLDS_ALL);  // The probe has not fenced the source.
+
+  volume.hold(true);
+  TransferOrder give_up = vm.transfer(kTarget, kDrop, 1);
+  give_up.post_copy = true;
+  ++vm.epoch.counter;
+  two.order(vm.want(pb::GUEST_RUNNING, pb::ORIGIN_IMAGE));
+  two.await(pb::CONDITION_STARTING);  // This also discards the report of the first probe.
+  two.hypervisor().probe_storage();
+  two.order(give_up);
+  two.await_that([&] { return two.has_reported(pb::CONDITION_IMAGE_LOST); });
+  EXPECT_FALSE(two.has_reported_storage_access());
+
+  // The registration is answered before the probe, and must not bring the guest back.
+  volume.hold(false);
+  two.await_that([&] { return two.has_reported_storage_access(); });
+  expect_nothing_left_at_target();
+  EXPECT_FALSE(two.has_reported(pb::CONDITION_RUNNING));
+}
+
 TEST_F(MigrationFailure, CancelInSetup) {
   two.order(vm.transfer(kTarget, kPrepare, 1));  // perhaps still preparing
   abort();

@@ -1,5 +1,6 @@
 #include "world.h"
 
+#include <algorithm>
 #include <chrono>
 
 #include <gtest/gtest.h>
@@ -199,6 +200,14 @@ bool TestNode::has_reported(pb::GuestCondition condition) {
     if (report != nullptr && report->condition == condition) return true;
   }
   return false;
+}
+
+bool TestNode::has_reported_storage_access() {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(reports_, [](const Reported& reported) {
+    const auto* probed = std::get_if<StorageProbed>(&reported);
+    return probed != nullptr && probed->has_succeeded;
+  });
 }
 
 // ---- a VM ---------------------------------------------------------------------------------------

@@ -81,6 +81,7 @@ class TestNode {
   void await_that(const std::function<bool()>& true_now);
   bool has_reported(pb::TransferStatus status);
   bool has_reported(pb::GuestCondition condition);
+  bool has_reported_storage_access();
   // Leaves at once, as a killed process does: sockets close, guests are gone.
   void die() { hypervisor_.reset(); }
 

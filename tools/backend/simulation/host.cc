@@ -72,6 +72,12 @@ void Host::order(const TransferOrder& order) {
   if (order.stage == TransferStage::kPrepare) kept->prepare();
 }
 
+void Host::probe_storage() {
+  ask_volume(probe_request(), [this](const pb::VolumeRequest&, const pb::VolumeReply* reply) {
+    report(StorageProbed{reply != nullptr && has_probe_succeeded(*reply)});
+  });
+}
+
 void Host::settle() {
   for (const auto& [vm, runner] : runners_) runner->settle();
   ordered_.clear();

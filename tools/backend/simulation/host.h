@@ -87,6 +87,7 @@ class Host : public std::enable_shared_from_this<Host> {
 
   void order(const TransferOrder& order);
   void order(const GuestOrder& order);
+  void probe_storage();
   // On the clock of the machine.
   void set_lease(Time until) { lease_until_ = until; }
   void set_memory(std::uint64_t bytes) { memory_bytes_ = bytes; }

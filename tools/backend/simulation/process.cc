@@ -292,6 +292,7 @@ void Process::hand_over(Effects& effects) {
   }
   for (const TransferOrder& order : effects.transfers) host_->order(order);
   for (const GuestOrder& order : effects.guests) host_->order(order);
+  if (effects.probes_storage) host_->probe_storage();
   if (effects.lease_until || !effects.transfers.empty() || !effects.guests.empty()) {
     host_->follow_orders();
   }

@@ -20,6 +20,7 @@ failsim_test(sim_test
     pace_test.cc
     post_copy_test.cc
     property_test.cc
+    target_storage_test.cc
     unclustered_test.cc
   LIBS story
   LABELS sim)

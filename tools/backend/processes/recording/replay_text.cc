@@ -74,6 +74,9 @@ struct EventText {
     return "process " + std::to_string(event.instance) + " of " + node_name(event.node) + " died";
   }
   std::string operator()(const Leaving&) const { return "leaving"; }
+  std::string operator()(const StorageProbed& event) const {
+    return event.has_succeeded ? "storage probe succeeded" : "storage probe failed";
+  }
   std::string operator()(const GuestPause& event) const {
     return "guest " + event.vm + (event.until == 0 ? " pauses: " : " resumes after ") +
            pb::Outage::Cause_Name(event.cause);
@@ -144,6 +147,7 @@ std::string effects_summary(const Effects& effects) {
   count(text, effects.after.size(), "answer", "answers");
   count(text, effects.guests.size(), "guest instruction", "guest instructions");
   count(text, effects.transfers.size(), "transfer instruction", "transfer instructions");
+  count(text, effects.probes_storage ? 1 : 0, "storage probe", "storage probes");
   count(text, effects.new_events.size(), "cluster event", "cluster events");
   if (effects.durable.applied) {
     text += (text.empty() ? "" : ", ") + ("applied " + std::to_string(*effects.durable.applied));
@@ -163,6 +167,7 @@ std::vector<std::string> effects_lines(const Effects& effects) {
     lines.push_back("lease until " + seconds_text(*effects.lease_until));
   }
   for (const TransferOrder& order : effects.transfers) lines.push_back(order_text(order));
+  if (effects.probes_storage) lines.emplace_back("probe the Cluster Shared Volume");
   for (const GuestOrder& order : effects.guests) lines.push_back(order_text(order));
   add_durable(effects.durable, lines);
   if (effects.sequence != 0) lines.push_back("sequence " + std::to_string(effects.sequence));
