@@ -34,5 +34,5 @@ steps:
     answer: any
   - pause: 2s
 reactions:
-  - when: migration(vm-1).state == DataTransfer
+  - when: migration(vm-1).state == Move
     fault: link-cut target(vm-1)->volume for=4518ms
