@@ -13,8 +13,10 @@ steps:
   - at: 14900ms
     do: migrate vm-1 --to node-1
     answer: any
-  - at: 15s
-    fault: volume-stall for=1995ms
   - at: 16200ms
     do: migrate vm-1 --to node-1
     answer: any
+  - pause: 1s
+reactions:
+  - when: migration(vm-1).state == Move
+    fault: volume-stall for=1995ms
