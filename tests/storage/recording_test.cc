@@ -42,8 +42,8 @@ std::vector<Event> every_event() {
           StorageFailed{"\x80"},
           ProcessDied{3, 10, false, true},
           Leaving{true},
-          StorageProbed{true},
-          GuestPause{"web", {1, 2}, 3, pb::Outage::HOST_FROZEN, 4, 5}};
+          GuestPause{"web", {1, 2}, 3, pb::Outage::HOST_FROZEN, 4, 5},
+          StorageProbed{true}};
 }
 
 TEST(Recording, KeepsEveryKindOfEvent) {
