@@ -82,6 +82,7 @@ struct TransferReport {
   pb::MigrationStatistics statistics;
   std::vector<pb::MigrationRound> rounds{};  // the newest, of a source
   bool post_copy = false;                    // a source that converged: the switch it wants
+  std::uint32_t percent = 0;                 // a source's progress (migration/progress.h)
 };
 
 // All batches up to this sequence are written (and synced where they had to be).
@@ -189,6 +190,8 @@ struct TransferOrder {
   bool post_copy = false;     // with kFinish; with kDrop at the target: give the guest up
   std::string vm_id = {};
   std::uint64_t link_bytes_per_second = 0;  // MigrationLinkSpeed; 0 = the hypervisor's own speed
+  std::uint32_t link_sharers = 1;           // the migrations that share the link, with this one
+  std::uint64_t grown_bytes = 0;            // dynamic memory beyond `config`, which has no pages
 };
 
 // Something that happened in this member, for people and checkers; never acted upon.

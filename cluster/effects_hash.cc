@@ -109,9 +109,11 @@ class EffectsHash {
   }
   void add(const TransferOrder& order) {
     const auto& [vm, job, attempt, role, stage, peer, epoch, boot_id, config, parameters,
-                 is_suspended, post_copy, vm_id, link_bytes_per_second] = order;
+                 is_suspended, post_copy, vm_id, link_bytes_per_second, link_sharers, grown_bytes] =
+        order;
     add_each(std::string_view(vm), job, attempt, role, stage, peer, epoch, boot_id, config,
-             parameters, is_suspended, post_copy, std::string_view(vm_id), link_bytes_per_second);
+             parameters, is_suspended, post_copy, std::string_view(vm_id), link_bytes_per_second,
+             link_sharers, grown_bytes);
   }
   void add(const Fact& fact) {
     add(std::string_view(fact.kind));

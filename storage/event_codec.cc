@@ -39,8 +39,8 @@ struct Encoder {
     report.set_error(error);
   }
   void operator()(const TransferReport& event) const {
-    const auto& [vm, job, attempt, status, task_result, error, statistics, rounds, post_copy] =
-        event;
+    const auto& [vm, job, attempt, status, task_result, error, statistics, rounds, post_copy,
+                 percent] = event;
     pb::RecordedEvent::TransferReport& report = *to.mutable_transfer_report();
     report.set_vm(vm);
     report.set_job(job);
@@ -51,6 +51,7 @@ struct Encoder {
     *report.mutable_statistics() = statistics;
     report.mutable_rounds()->Add(rounds.begin(), rounds.end());
     report.set_post_copy(post_copy);
+    report.set_percent(percent);
   }
   void operator()(const Persisted& event) const {
     to.mutable_persisted()->set_sequence(event.sequence);
@@ -110,6 +111,7 @@ TransferReport decode(const pb::RecordedEvent::TransferReport& report) {
   event.statistics = report.statistics();
   event.rounds.assign(report.rounds().begin(), report.rounds().end());
   event.post_copy = report.post_copy();
+  event.percent = report.percent();
   return event;
 }
 

@@ -36,9 +36,6 @@ inline constexpr std::size_t kTasksKept = 2'000;         // ended ones beyond it
 inline constexpr Duration kJobsKeptFor = 300 * kSecond;  // at least, after their end: the documents
 inline constexpr std::size_t kRepliesKept = 4'096;
 
-// How long a phase may last when the client set no limit of its own.
-inline constexpr Duration kSetupLimit = 30 * kSecond;
-inline constexpr Duration kMoveLimit = 10 * kSecond;
 // How long a job that is terminated waits for its source to come to rest.
 inline constexpr Duration kShutdownLimit = 1 * kSecond;
 

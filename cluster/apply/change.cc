@@ -438,6 +438,13 @@ void keep_statistics(pb::MigrationJob& job, const pb::MigrationStatistics& stati
   *job.mutable_statistics() = statistics;
 }
 
+std::uint32_t reported_progress(ApplyVersion version, const pb::MigrationStatistics& statistics,
+                                std::uint32_t percent) {
+  if (version >= ApplyVersion::kWitnesses) return std::min(percent, kProgressWithAllMemory);
+  return std::min(percent_sent(statistics.bytes_sent(), statistics.remaining_bytes()),
+                  kProgressAtMove);
+}
+
 void keep_rounds(pb::MigrationJob& job,
                  const google::protobuf::RepeatedPtrField<pb::MigrationRound>& rounds) {
   auto& kept = *job.mutable_rounds();
@@ -502,9 +509,8 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
     if (observed.job() != row.id()) continue;
     keep_statistics(job, observed.statistics());
     keep_rounds(job, observed.rounds());
-    const std::uint32_t percent =
-        percent_sent(observed.statistics().bytes_sent(), observed.statistics().remaining_bytes());
-    row.set_progress(std::max(row.progress(), std::min(percent, kProgressAtMove)));
+    row.set_progress(std::max(
+        row.progress(), reported_progress(version(), observed.statistics(), observed.percent())));
   }
   set_job_state(row, job_state);
   close_requests(job, job_state, cluster_time());

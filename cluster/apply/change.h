@@ -160,6 +160,9 @@ class Change {
 
 // Nothing sent says nothing: what the job has is kept then.
 void keep_statistics(pb::MigrationJob& job, const pb::MigrationStatistics& statistics);
+// Returns the progress that a job stores for a report of its source.
+std::uint32_t reported_progress(ApplyVersion version, const pb::MigrationStatistics& statistics,
+                                std::uint32_t percent);
 // Those of `rounds` that the job does not have yet; beyond kRoundsKept the oldest go.
 inline constexpr int kRoundsKept = 64;
 void keep_rounds(pb::MigrationJob& job,

@@ -21,14 +21,11 @@
 namespace failsim {
 namespace {
 
-std::int64_t deadline(const pb::MigrationJob& job, Duration now, Duration phase_limit) {
-  std::int64_t deadline = phase_limit == 0 ? 0 : now + phase_limit;
-  const Duration own_limit = job.parameters().timeout_ns();
-  if (own_limit != 0) {
-    const std::int64_t end = job.started_ns() + own_limit;
-    deadline = deadline == 0 ? end : std::min(deadline, end);
-  }
-  return deadline;
+// The job has just entered its phase.
+void set_phase_deadline(Change& change, pb::MigrationJob& job) {
+  job.set_phase_deadline_ns(phase_deadline(*migration_state_of(job.phase()),
+                                           phase_times(change.state()), change.cluster_time(),
+                                           job.started_ns(), job.parameters().timeout_ns()));
 }
 
 // The VM and task of the job a command names, if the attempt is in flight; otherwise too late.
@@ -141,8 +138,8 @@ bool begin_migration(Change& change, TaskId id) {
   *job.mutable_epoch() = vm.epoch();
   job.set_phase(static_cast<std::uint32_t>(MigrationState::kSetup));
   job.set_started_ns(change.cluster_time());
-  job.set_setup_ns(migration_setup_time(state));
-  job.set_phase_deadline_ns(deadline(job, change.cluster_time(), job.setup_ns() + kSetupLimit));
+  job.set_setup_ns(phase_times(state).setup_time);
+  set_phase_deadline(change, job);
   const std::string& source = state.node(vm.owner())->name();
   if (state.property(ObjectKind::kNode, source, "EnableCompression").number() == 0) {
     job.mutable_parameters()->set_compression(pb::COMPRESSION_OFF);
@@ -225,9 +222,8 @@ void follow_transfer(Change& change, InFlight& job_of,
   settle_requests(job, "Done.", change.cluster_time());
   change.state().put(std::move(job_of.task));
   if (change.version() < ApplyVersion::kOutages) return;
-  const pb::MigrationStatistics& sent = command.statistics();
-  change.progress(command.job(), std::min(percent_sent(sent.bytes_sent(), sent.remaining_bytes()),
-                                          kProgressAtMove));
+  change.progress(command.job(),
+                  reported_progress(change.version(), command.statistics(), command.percent()));
 }
 
 }  // namespace
@@ -248,10 +244,14 @@ void apply_advance_migration(Change& change, const pb::Command::AdvanceMigration
   const bool moving = to == MigrationState::kMove;
   if (moving) job.set_move_index(change.index());
   if (moving) job.set_post_copy(command.post_copy());
-  job.set_phase_deadline_ns(deadline(job, change.cluster_time(), moving ? kMoveLimit : 0));
+  set_phase_deadline(change, job);
   const TaskId id = job_of->task.id();
   change.state().put(std::move(job_of->task));
-  change.progress(id, moving ? kProgressAtMove : kProgressInTransfer);
+  if (change.version() < ApplyVersion::kWitnesses) {
+    change.progress(id, moving ? kProgressAtMove : kProgressInTransfer);
+  } else if (moving) {
+    change.progress(id, kProgressWithAllMemory);
+  }
   change.set_migration_state(job_of->vm, to, id);
 }
 

@@ -39,6 +39,7 @@ enum class Mistake : std::uint8_t {
   kDropLastRound,
   kLoseCancel,
   kIgnoreTargetSlot,
+  kCountUnacknowledged,
   // Commands.
   kApplyUnguarded,
   kForgetReplies,

@@ -33,6 +33,7 @@ pb::Command follow(const pb::MigrationJob& job, TaskId id, const SourceSaid& sai
   advance.set_from_phase(job.phase());
   advance.set_to_phase(job.phase());
   *advance.mutable_statistics() = said.statistics;
+  advance.set_percent(said.percent);
   return command;
 }
 

@@ -16,6 +16,7 @@ struct SourceSaid {
   bool lives = false;
   pb::TransferStatus status = pb::TRANSFER_IDLE;
   pb::MigrationStatistics statistics;
+  std::uint32_t percent = 0;
 };
 
 // The command to propose now; nothing while nothing is due.

@@ -4,7 +4,9 @@
 
 #include "cluster/base/error.h"
 #include "cluster/leader/job_steps.h"
+#include "cluster/migration/deadlines.h"
 #include "cluster/migration/post_copy.h"
+#include "cluster/migration/transfer_rate.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/vm/task_result.h"
@@ -98,10 +100,12 @@ pb::Command abort_without_target(const pb::Task& task, const ClusterNames& names
 
 pb::Command abort_too_late(const pb::Task& task, const ClusterNames& names) {
   const pb::MigrationJob& job = task.job();
+  const std::string_view limit = limit_of_deadline(phase_of(job), job.phase_deadline_ns(),
+                                                   job.started_ns(), job.parameters().timeout_ns());
   return abort_of(task, VMTaskResult::kTimeOutError, Code::kTimeout,
                   "The migration of VM '" + job.vm() + "' timed out in " +
                       std::string(name(phase_of(job))) + "; the VM stays on " +
-                      names.node(job.source()) + ".");
+                      names.node(job.source()) + ". The limit is " + std::string(limit) + ".");
 }
 
 // ---- Post-copy: the owner is the target, and pages are missing there
@@ -214,6 +218,7 @@ void MigrationConductor::observe_job(const ClusterState& state, TaskId id,
   observed.set_job(id);
   *observed.mutable_statistics() = source->statistics();
   *observed.mutable_rounds() = source->rounds();
+  observed.set_percent(source->percent());
 }
 
 void MigrationConductor::observe(const ClusterState& state, pb::Command& command) const {
@@ -321,7 +326,10 @@ bool MigrationConductor::follow_request(Decision& decision, const Sides& sides) 
   SourceSaid source;
   source.lives = lives(decision.state(), sides.job.source(), sides.job.source_incarnation());
   source.status = status(sides.source);
-  if (sides.source != nullptr) source.statistics = sides.source->statistics();
+  if (sides.source != nullptr) {
+    source.statistics = sides.source->statistics();
+    source.percent = sides.source->percent();
+  }
   auto step = job_step(sides.job, sides.task.id(), source, decision.view().cluster_now,
                        decision.state().names());
   if (!step.has_value()) return false;
@@ -343,7 +351,11 @@ bool MigrationConductor::abort(Decision& decision, const Sides& sides) {
     return true;
   }
   const Duration deadline = sides.job.phase_deadline_ns();
-  if (deadline == 0 || view.cluster_now < deadline) return false;
+  if (deadline == 0) return false;
+  if (view.cluster_now < deadline) {
+    decision.look_again_at(add(view.now, deadline - view.cluster_now));
+    return false;
+  }
   decision.propose(key, abort_too_late(sides.task, decision.state().names()));
   return true;
 }

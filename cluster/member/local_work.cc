@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <iterator>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/migration/progress.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/unclustered.h"
@@ -24,8 +24,18 @@ bool same(const GuestOrder& a, const GuestOrder& b) {
          a.lacks_storage == b.lacks_storage;
 }
 
-std::uint32_t percent_sent(const TransferReport& said) {
-  return failsim::percent_sent(said.statistics.bytes_sent(), said.statistics.remaining_bytes());
+// The fields of an order that share_bandwidth() sets.
+using Share = std::tuple<std::uint64_t, std::uint64_t, std::uint32_t>;
+
+Share share_of(const TransferOrder& order) {
+  return {order.parameters.bandwidth_bytes_per_second(), order.link_bytes_per_second,
+          order.link_sharers};
+}
+
+void set_share(TransferOrder& order, const Share& share) {
+  order.parameters.set_bandwidth_bytes_per_second(std::get<0>(share));
+  order.link_bytes_per_second = std::get<1>(share);
+  order.link_sharers = std::get<2>(share);
 }
 
 // What a host says of a failure begins and ends as it likes ("the link broke"); people read it
@@ -53,6 +63,7 @@ void add(const TransferReport& said, std::int64_t resumed_at, const ClusterState
   *transfer.mutable_statistics() = said.statistics;
   transfer.mutable_rounds()->Add(said.rounds.begin(), said.rounds.end());
   transfer.set_post_copy(said.post_copy);
+  transfer.set_percent(said.percent);
   transfer.set_resumed_ns(resumed_at);
 }
 
@@ -91,26 +102,23 @@ void LocalWork::reconcile(const ClusterState& state, const std::string& vm,
   order_guest(state, vm, out);
 }
 
-// Each transfer that sends may use the same share of what the node may send in all, and never more
-// than its own limit.
+// Gives each source its share of the links at both ends, within its own limit.
 void LocalWork::share_bandwidth(const ClusterState& state, Effects& out) {
   const auto sends = [](const auto& transfer) {
     return transfer.first.second == TransferRole::kSource && !transfer.second.is_suspended;
   };
-  const auto senders = std::count_if(transfers_.begin(), transfers_.end(), sends);
-  if (senders == 0) return;
-  const std::uint64_t limit = migration_bandwidth_of(state, *state.node(self_));
-  const std::uint64_t link = migration_link_speed(state);
-  const std::uint64_t share = bandwidth_share(limit, static_cast<std::uint64_t>(senders));
+  if (std::ranges::none_of(transfers_, sends)) return;
+  const LinkLimits limits = link_limits(state, *state.node(self_));
+  const LinkLoad load = link_load(state);
   for (auto& transfer : transfers_) {
     const pb::Task* task = state.task(transfer.first.first);
     if (!sends(transfer) || task == nullptr) continue;
-    const std::uint64_t wanted =
-        smaller_bandwidth(task->job().parameters().bandwidth_bytes_per_second(), share);
     TransferOrder& last = transfer.second;
-    const bool is_same_link = std::exchange(last.link_bytes_per_second, link) == link;
-    if (is_same_link && last.parameters.bandwidth_bytes_per_second() == wanted) continue;
-    last.parameters.set_bandwidth_bytes_per_second(wanted);
+    const Share share{smaller_bandwidth(task->job().parameters().bandwidth_bytes_per_second(),
+                                        load.share(limits, self_, last.peer)),
+                      limits.link, load.sharers(self_, last.peer)};
+    if (share == share_of(last)) continue;
+    set_share(last, share);
     out.transfers.push_back(last);
   }
 }
@@ -254,6 +262,7 @@ void LocalWork::order(TransferKey key, TransferOrder order, Effects& out) {
       last->second.is_suspended == order.is_suspended) {
     return;
   }
+  if (last != transfers_.end()) set_share(order, share_of(last->second));
   transfers_[key] = order;
   out.transfers.push_back(std::move(order));
 }
@@ -291,6 +300,7 @@ void LocalWork::order_transfers(const ClusterState& state, const std::string& na
   wanted.epoch = epoch_of(job.epoch());
   wanted.boot_id = vm->boot_id();
   wanted.config = vm->config();
+  wanted.grown_bytes = vm->grown_bytes();
   wanted.parameters = job.parameters();
 
   if (job.target() == self_ && job.target_incarnation() == incarnation_) {
@@ -365,7 +375,8 @@ void LocalWork::take(const TransferReport& report, std::int64_t at) {
     if (order == transfers_.end() || order->second.attempt != report.attempt) continue;
     auto& [former, resumed_at] = transfer_reports_[key];
     if (report.status == pb::TRANSFER_RESUMED && resumed_at == 0) resumed_at = at;
-    if (report.status != former.status || percent_sent(report) != percent_sent(former)) {
+    if (report.status != former.status || report.percent != former.percent ||
+        report.statistics.rounds() != former.statistics.rounds()) {
       transfer_news_.insert(key);
     }
     former = report;

@@ -1,6 +1,7 @@
 target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/bandwidth.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/convergence.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/deadlines.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/dirty_curve.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/dirty_habit.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/dirty_model.cc
@@ -11,6 +12,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/job.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/job_refusal.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_state.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/migration_timeline.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/post_copy.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/precopy.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/precopy_course.cc
@@ -18,4 +20,5 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/saturation.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/sweep_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/told_habit.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/transfer_model.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/transfer_rate.cc)

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 
 #include "cluster/base/error.h"
+#include "cluster/base/ids.h"
 
 namespace failsim {
 
@@ -21,6 +23,26 @@ inline constexpr std::uint64_t kModelledLinkSpeed = std::uint64_t{1} << 30;
 std::uint64_t bandwidth_share(std::uint64_t limit, std::uint64_t senders);
 // The smaller of two limits, of which 0 is none.
 std::uint64_t smaller_bandwidth(std::uint64_t one, std::uint64_t other);
+
+// The bandwidths that several migrations share, in bytes per second. 0 is no limit.
+struct LinkLimits {
+  std::uint64_t link = 0;    // each node's link, in each direction
+  std::uint64_t source = 0;  // the source node's MigrationBandwidthLimit
+};
+
+// Counts the migrations that send, and divides each node's link equally among them. A migration
+// gets the smaller of its shares at its two ends.
+class LinkLoad {
+ public:
+  void add(NodeId source, NodeId target);
+  // Returns the number of migrations at the busier end, which is at least 1.
+  std::uint32_t sharers(NodeId source, NodeId target) const;
+  std::uint64_t share(const LinkLimits& limits, NodeId source, NodeId target) const;
+
+ private:
+  std::map<NodeId, std::uint32_t> outgoing_;
+  std::map<NodeId, std::uint32_t> incoming_;
+};
 
 // Why a migration cannot be limited to this rate.
 std::optional<Error> bandwidth_refused(std::uint64_t bytes_per_second);

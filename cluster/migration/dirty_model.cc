@@ -57,6 +57,22 @@ std::uint64_t whole_of(std::uint64_t bytes, std::uint64_t part) {
   return part == 0 ? 0 : saturate((Wide{bytes} << kFractionBits) / part);
 }
 
+// `since` is how long the pages of the round had been clean, on average.
+DirtyModel fit_after(Duration since, const DirtyMeasurement& measured, std::uint64_t memory_bytes) {
+  const std::uint64_t passes = least_passes([&](std::uint64_t y) {
+    return Wide{measured.sent_bytes} * mean_covered(y) >=
+           Wide{measured.left_bytes} * covered(scaled(y, since, measured.duration));
+  });
+  const std::uint64_t least = std::max(measured.sent_bytes, measured.left_bytes);
+  const std::uint64_t found =
+      whole_of(measured.sent_bytes, covered(scaled(passes, since, measured.duration)));
+  const std::uint64_t working_set = std::clamp(found, least, std::max(least, memory_bytes));
+  if (working_set == found) {
+    return {rate_of_passes(passes, working_set, measured.duration), working_set};
+  }
+  return even_of(working_set, {since, measured.sent_bytes});
+}
+
 }  // namespace
 
 DirtyModel even_of(std::uint64_t working_set, const DirtyPoint& point) {
@@ -91,21 +107,19 @@ DirtyModel fit(const DirtyMeasurement& measured, std::uint64_t memory_bytes,
                const DirtyModel& former) {
   if (measured.duration <= 0 || measured.round_before <= 0) return former;
   if (measured.left_bytes == 0) return {0, former.working_set_bytes};
-  // The first round came to the working set, at the start of memory, and then to the rest.
-  const Duration since = measured.was_first ? measured.round_before
-                                            : measured.round_before / 2 + measured.duration / 2;
-  const std::uint64_t passes = least_passes([&](std::uint64_t y) {
-    return Wide{measured.sent_bytes} * mean_covered(y) >=
-           Wide{measured.left_bytes} * covered(scaled(y, since, measured.duration));
-  });
-  const std::uint64_t least = std::max(measured.sent_bytes, measured.left_bytes);
-  const std::uint64_t found =
-      whole_of(measured.sent_bytes, covered(scaled(passes, since, measured.duration)));
-  const std::uint64_t working_set = std::clamp(found, least, std::max(least, memory_bytes));
-  if (working_set == found) {
-    return {rate_of_passes(passes, working_set, measured.duration), working_set};
+  const auto after_pass_of = [&](Duration pass) {
+    return fit_after(pass / 2 + measured.duration / 2, measured, memory_bytes);
+  };
+  if (!measured.was_first) return after_pass_of(measured.round_before);
+  // The first round sent the working set last, in a time that depends on the size that is sought.
+  const std::uint64_t link = rate_of(measured.sent_bytes, measured.duration);
+  Duration shortest = 0;
+  Duration longest = measured.round_before;
+  while (longest - shortest > longest / 64 + 1) {
+    const Duration pass = shortest + (longest - shortest) / 2;
+    (time_to_send(after_pass_of(pass).working_set_bytes, link) > pass ? shortest : longest) = pass;
   }
-  return even_of(working_set, {since, measured.sent_bytes});
+  return after_pass_of(longest);
 }
 
 std::uint64_t DirtyModel::dirty_bytes(Duration elapsed) const {

@@ -1,28 +1,29 @@
-// What a migration will be like, before its first byte: the policy played against the course that
-// pre-copy takes with the guest as it was observed.
+// The forecast of one live migration, and how much it can be trusted.
 #pragma once
 
-#include <cstdint>
-#include <string>
+#include <array>
+#include <string_view>
+#include <vector>
 
-#include "cluster/migration/precopy_policy.h"
+#include "cluster/migration/migration_timeline.h"
 
 namespace failsim {
 
-struct MigrationForecast {
-  PrecopyDecision ends_with = PrecopyDecision::kContinue;  // kSwitch: it converges
-  std::uint32_t rounds = 0;                                // of pre-copy
-  std::uint64_t sent_bytes = 0;
-  Duration total = 0;     // from the first byte to the resume, or to the failure
-  Duration downtime = 0;  // 0 if it fails
-  std::uint32_t throttle_percent = 0;
-  std::string not_converging;
-};
+// These can make a real migration faster or slower than its forecast.
+inline constexpr std::array<std::string_view, 5> kNotForecast = {"compression", "duplicate pages",
+                                                                 "pages that the target has kept",
+                                                                 "network latency", "faults"};
 
-// `sent_memory_bytes` is what the first round will send: all memory, or what the guest ever
-// touched; the working set goes first. A sweep is where it is as the first byte goes. A link of
-// rate 0 is refused by an assertion.
-MigrationForecast forecast(const PrecopySettings& settings, std::uint64_t sent_memory_bytes,
-                           const DirtyHabit& guest, std::uint64_t link_bytes_per_second);
+// The migration begins at `start`, and shares its links with `others`.
+MigrationForecast forecast(const MigrationPlan& plan, MigrationTimeline others = {},
+                           Time start = 0);
+
+// Returns the names of the limits that the migration is close to: a change of the limit by
+// kCloseToLimitPercent gives another outcome, another number of rounds or another throttle. Chance
+// then decides what a real migration does. The speed of the link is such a limit if a change of the
+// dirty rate by 1 % changes the downtime by more than 10 %.
+inline constexpr std::int64_t kCloseToLimitPercent = 5;
+std::vector<std::string_view> close_limits(const MigrationPlan& plan,
+                                           const MigrationTimeline& others = {}, Time start = 0);
 
 }  // namespace failsim

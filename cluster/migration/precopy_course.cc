@@ -1,5 +1,6 @@
 #include "cluster/migration/precopy_course.h"
 
+#include <algorithm>
 #include <cassert>
 
 #include "cluster/base/wide.h"
@@ -8,8 +9,8 @@
 namespace failsim {
 
 PrecopyCourse::PrecopyCourse(const DirtyHabit& guest, std::uint64_t memory_bytes,
-                             std::uint64_t link_bytes_per_second, std::size_t pieces)
-    : memory_(guest, memory_bytes, pieces),
+                             std::uint64_t link_bytes_per_second)
+    : memory_(guest, memory_bytes, DirtyPieces::kPieces),
       full_steps_per_second_(guest.steps_per_second()),
       link_bytes_per_second_(link_bytes_per_second) {}
 
@@ -19,7 +20,7 @@ PrecopyCourse PrecopyCourse::behind(const DirtyHabit& guest, std::uint32_t throt
   course.set_throttle_percent(throttle_percent);
   const auto pieces = static_cast<Duration>(course.memory_.count());
   for (std::size_t i = 0; i < course.memory_.count(); ++i) {
-    course.memory_.take(i);
+    course.memory_.take_piece(i);
     course.memory_.execute(round / pieces);
   }
   return course;
@@ -33,8 +34,9 @@ void PrecopyCourse::set_throttle_percent(std::uint32_t percent) {
 
 CourseRound PrecopyCourse::next_round() {
   CourseRound round;
-  for (std::size_t i = 0; i < memory_.count(); ++i) {
-    const std::uint64_t bytes = memory_.take(i);
+  memory_.begin_round();
+  constexpr std::uint64_t kStepBytes = 64 * 1024;
+  while (const std::uint64_t bytes = memory_.take(std::max(kStepBytes, memory_.rest_of_piece()))) {
     const Duration time = time_to_send(bytes, link_bytes_per_second_);
     memory_.execute(time);
     round.sent_bytes += bytes;

@@ -2,7 +2,6 @@
 // round, what is sent, how long it takes and what is dirty afterwards.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 
 #include "cluster/base/time.h"
@@ -19,10 +18,9 @@ struct CourseRound {
 class PrecopyCourse {
  public:
   PrecopyCourse() = default;  // nothing is known
-  // Before the first byte. The first round sends all `memory_bytes`, the working set first.
-  // More pieces are finer and take longer.
+  // Before the first byte. The first round sends all `memory_bytes`.
   PrecopyCourse(const DirtyHabit& guest, std::uint64_t memory_bytes,
-                std::uint64_t link_bytes_per_second, std::size_t pieces = DirtyPieces::kPieces);
+                std::uint64_t link_bytes_per_second);
   // At the end of a round that took so long, with nothing known of the rounds before.
   static PrecopyCourse behind(const DirtyHabit& guest, std::uint32_t throttle_percent,
                               std::uint64_t link_bytes_per_second, Duration round);

@@ -136,7 +136,7 @@ PrecopyDecision PrecopyPolicy::throttle(const RoundEnd& end, const Outlook& outl
 
 void PrecopyPolicy::set_throttle(std::uint32_t percent) {
   throttle_percent_ = percent;
-  was_just_throttled_ = true;
+  was_just_disturbed_ = true;
   rounds_against_ = 0;
   if (course_) course_->set_throttle_percent(percent);
 }
@@ -153,20 +153,27 @@ PrecopyDecision PrecopyPolicy::give_in(const RoundEnd& end) {
 
 void PrecopyPolicy::measure(const RoundEnd& end) {
   measure_link(end);
-  follow_course(end);
-  const bool is_telling = end.bytes_sent >= kTellingRoundBytes;
+  // What a suspended round leaves dirty says nothing about the course of pre-copy.
+  const bool was_suspended = end.suspended > 0;
+  if (was_suspended) {
+    course_.reset();
+    rounds_against_ = 0;
+  } else {
+    follow_course(end);
+  }
+  const bool is_telling = end.bytes_sent >= kTellingRoundBytes && !was_suspended;
   if (rounds_ == 0) {
-    fitted_ = {rate_of(end.dirty_bytes, end.duration), end.dirty_bytes};
-  } else if (is_telling && !was_just_throttled_) {
+    fitted_ = {rate_of(end.dirty_bytes, add(end.duration, end.suspended)), end.dirty_bytes};
+  } else if (is_telling && !was_just_disturbed_) {
     const DirtyMeasurement measured{last_.duration, rounds_ == 1, end.duration, end.bytes_sent,
                                     end.dirty_bytes};
     fitted_ = fit(measured, memory_bytes_, fitted_);
     fitted_.bytes_per_second =
         saturate(Wide{fitted_.bytes_per_second} * 100 / (100 - throttle_percent_));
   }
-  was_just_throttled_ = false;
+  was_just_disturbed_ = was_suspended;
   ++rounds_;
-  elapsed_ = add(elapsed_, end.duration);
+  elapsed_ = add(elapsed_, add(end.duration, end.suspended));
   bytes_sent_ += std::min(end.bytes_sent, ~bytes_sent_);
   last_ = end;
 }
@@ -185,6 +192,11 @@ void PrecopyPolicy::measure_link(const RoundEnd& end) {
 void PrecopyPolicy::follow_course(const RoundEnd& end) {
   if (!watched_) return;
   if (rounds_ == 0) course_.emplace(*watched_, end.bytes_sent, link_bytes_per_second_);
+  if (!course_) {
+    course_ =
+        PrecopyCourse::behind(*watched_, throttle_percent_, link_bytes_per_second_, end.duration);
+    return;
+  }
   const CourseRound foreseen = course_->follow(end.duration, link_bytes_per_second_);
   course_->set_link(link_bytes_per_second_);
   const bool agrees = agree(foreseen.dirty_bytes, end.dirty_bytes);
@@ -203,8 +215,8 @@ Standing PrecopyPolicy::standing() const {
   if (course_) {
     now.course = *course_;
   } else {
-    now.course = PrecopyCourse::behind(DirtyHabit::even(fitted_), throttle_percent_,
-                                       link_bytes_per_second_, last_.duration);
+    now.course = PrecopyCourse::behind(watched_.value_or(DirtyHabit::even(fitted_)),
+                                       throttle_percent_, link_bytes_per_second_, last_.duration);
   }
   now.throttle_percent = throttle_percent_;
   now.downtime_limit = settings_.downtime_limit;
@@ -281,6 +293,7 @@ bool PrecopyPolicy::is_used_up() const {
 }
 
 void keep_estimates(const PrecopyPolicy& policy, pb::MigrationStatistics& statistics) {
+  statistics.set_rounds(policy.rounds());
   statistics.set_sent_bytes_per_second(policy.link_bytes_per_second());
   statistics.set_dirty_bytes_per_second(policy.guest().bytes_per_second);
   statistics.set_working_set_bytes(policy.guest().working_set_bytes);

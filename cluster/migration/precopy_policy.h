@@ -45,6 +45,7 @@ struct RoundEnd {
   std::uint64_t bytes_sent = 0;   // in this round
   Duration duration = 0;          // of this round
   std::uint64_t dirty_bytes = 0;  // waiting to be sent now
+  Duration suspended = 0;         // in addition to `duration`; the guest ran meanwhile
 };
 
 enum class PrecopyDecision {
@@ -102,6 +103,10 @@ class PrecopyPolicy {
   // Beyond the maximum downtime it fails. Its timeout is the leader's to enforce; here it only
   // counts as a limit within which to converge.
   PrecopyDecision round_ended(const RoundEnd& end);
+  // The migration's share of its links has changed. 0 is no limit.
+  void set_bandwidth(std::uint64_t bytes_per_second) {
+    settings_.bandwidth_bytes_per_second = bytes_per_second;
+  }
 
   // Of the guest's time, so much is to be taken from it until the transfer ends. Never falls.
   std::uint32_t throttle_percent() const { return throttle_percent_; }
@@ -149,7 +154,7 @@ class PrecopyPolicy {
   std::uint64_t link_bytes_per_second_ = 0;
   DirtyModel fitted_;  // at full speed
   std::uint32_t throttle_percent_ = 0;
-  bool was_just_throttled_ = false;   // a round goes by until it shows
+  bool was_just_disturbed_ = false;   // The next round still shows a throttle step or a suspension.
   std::uint32_t rounds_against_ = 0;  // one after the other that showed it will not converge
   std::string not_converging_;
   Expectation expected_;

@@ -7,7 +7,6 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/migration/transfer_rate.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/migration_queue.h"
@@ -80,6 +79,33 @@ std::uint64_t observed_link(const ClusterState& state, NodeId one, NodeId other)
   return observed;
 }
 
+// Plays the migrations that are under way at the plan's nodes until `start`. If the plan would be
+// queued, plays on until its nodes have a free slot, and sets `start` to that time.
+MigrationTimeline migrations_at_its_turn(const ClusterState& state, const MigrationPlan& plan,
+                                         Time& start) {
+  const auto is_involved = [&plan](NodeId node) {
+    return node == plan.source || node == plan.target;
+  };
+  MigrationTimeline others;
+  for (const TaskId id : state.jobs_in_flight()) {
+    const pb::MigrationJob& job = state.task(id)->job();
+    const pb::Vm& vm = *state.vm(job.vm());
+    const bool sends = vm.owner() == job.source() && !is_held(job);
+    if (!sends || (!is_involved(job.source()) && !is_involved(job.target()))) continue;
+    others.add(id,
+               migration_plan(state, vm, job.target(), job.parameters(),
+                              plan.link.link != 0 ? plan.link.link : kModelledLinkSpeed),
+               job.started_wall_ns() != 0 ? job.started_wall_ns() : start);
+  }
+  while (others.run_until(start)) {
+  }
+  const std::uint32_t slots = state.cluster_dword("MaximumParallelMigrations");
+  while (std::max(others.migrations_of(plan.source), others.migrations_of(plan.target)) >= slots) {
+    start = others.run_until(kNever).value().at;
+  }
+  return others;
+}
+
 }  // namespace
 
 std::optional<Error> migration_refused(const ClusterState& state,
@@ -104,47 +130,60 @@ std::optional<Error> migration_refused(const ClusterState& state,
   return std::nullopt;
 }
 
+MigrationPlan migration_plan(const ClusterState& state, const pb::Vm& vm, NodeId target,
+                             const pb::MigrationParameters& parameters, std::uint64_t own_link) {
+  MigrationPlan plan{habit_of(vm.config()),
+                     bytes_in_use(vm.config()) + vm.grown_bytes(),
+                     link_limits(state, *state.node(vm.owner())),
+                     settings_of(parameters),
+                     phase_times(state),
+                     vm.owner(),
+                     target};
+  if (plan.link.link == 0) plan.link.link = own_link;
+  return plan;
+}
+
 Result<PlannedMigration> plan_migration(const ClusterState& state,
-                                        const pb::Request::Migrate& request,
-                                        const Watched& watched) {
+                                        const pb::Request::Migrate& request, const Watched& watched,
+                                        std::int64_t wall_time_ns) {
   if (const auto error = migration_refused(state, request)) return *error;
   const pb::Vm& vm = *state.vm(request.vm());
-  const PrecopySettings settings = settings_of(request.parameters());
-  PlannedMigration plan;
-  const auto limit_to = [&plan](std::uint64_t speed, std::string_view basis) {
-    if (smaller_bandwidth(plan.link_bytes_per_second, speed) == plan.link_bytes_per_second) return;
-    plan.link_bytes_per_second = speed;
-    plan.link_basis = basis;
+  PlannedMigration planned{migration_plan(state, vm, request.target(), request.parameters(), 0)};
+  MigrationPlan& plan = planned.plan;
+  const auto limit_to = [&planned](std::uint64_t speed, std::string_view basis) {
+    std::uint64_t& lowest = planned.link_bytes_per_second;
+    if (std::exchange(lowest, smaller_bandwidth(lowest, speed)) != lowest)
+      planned.link_basis = basis;
   };
-  limit_to(settings.bandwidth_bytes_per_second, "--bandwidth");
-  limit_to(migration_link_speed(state), "MigrationLinkSpeed");
-  limit_to(migration_bandwidth_of(state, *state.node(vm.owner())), "MigrationBandwidthLimit");
+  limit_to(plan.settings.bandwidth_bytes_per_second, "--bandwidth");
+  limit_to(plan.link.link, "MigrationLinkSpeed");
+  limit_to(plan.link.source, "MigrationBandwidthLimit");
   if (!vm.config().modelled()) {
-    limit_to(watched.link_bytes_per_second > 0 ? watched.link_bytes_per_second
-                                               : observed_link(state, vm.owner(), request.target()),
-             "measured");
-  } else if (migration_link_speed(state) == 0) {
-    limit_to(kModelledLinkSpeed, "the default of MigrationLinkSpeed");
+    const std::uint64_t measured = watched.link_bytes_per_second > 0
+                                       ? watched.link_bytes_per_second
+                                       : observed_link(state, vm.owner(), request.target());
+    limit_to(measured, "measured");
+    plan.link.link = smaller_bandwidth(plan.link.link, measured);
+  } else if (plan.link.link == 0) {
+    plan.link.link = kModelledLinkSpeed;
+    limit_to(plan.link.link, "the default of MigrationLinkSpeed");
   }
-  if (plan.link_bytes_per_second == 0) {
+  if (planned.link_bytes_per_second == 0) {
     return Error{Code::kNotFound,
                  "The speed of the link from " + state.names().node(vm.owner()) + " to " +
                      state.names().node(request.target()) +
                      " is not known yet: no migration without a bandwidth limit has used it.",
                  "Give a --bandwidth, set MigrationLinkSpeed, or migrate there once."};
   }
-  const pb::VmConfig& config = vm.config();
-  const std::uint64_t sent = config.fill() == pb::FILL_ZERO
-                                 ? working_set_pages_of(config) * kPageBytes
-                                 : config.memory_bytes();
-  plan.is_watched = watched.guest.has_value();
-  const DirtyHabit guest = watched.guest.value_or(habit_of(config));
-  plan.guest = guest.in_numbers();
-  plan.forecast = forecast(settings, sent, guest, plan.link_bytes_per_second);
-  plan.memory_bytes = sent;
-  plan.setup = migration_setup_time(state);
-  plan.forecast.total = add(plan.forecast.total, plan.setup);
-  return plan;
+  planned.is_watched = watched.guest.has_value();
+  if (watched.guest) plan.guest = *watched.guest;
+  Time start = wall_time_ns;
+  const MigrationTimeline others = migrations_at_its_turn(state, plan, start);
+  planned.other_migrations =
+      std::max(others.migrations_of(plan.source), others.migrations_of(plan.target));
+  planned.forecast = forecast(plan, others, start);
+  planned.close_limits = close_limits(plan, others, start);
+  return planned;
 }
 
 }  // namespace failsim

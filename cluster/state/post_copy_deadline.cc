@@ -5,6 +5,7 @@
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/migration/transfer_rate.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/migration_costs.h"
 
 namespace failsim {
@@ -14,8 +15,12 @@ namespace {
 std::uint64_t least_share(const ClusterState& state, NodeId source) {
   const pb::Node* node = state.node(source);
   if (node == nullptr) return 0;
-  const std::uint64_t limit = migration_bandwidth_of(state, *node);
-  return bandwidth_share(limit, state.cluster_dword("MaximumParallelMigrations"));
+  LinkLimits limits = link_limits(state, *node);
+  if (limits.link == 0 && version_in_force(state) >= ApplyVersion::kWitnesses) {
+    limits.link = kModelledLinkSpeed;
+  }
+  return bandwidth_share(smaller_bandwidth(limits.link, limits.source),
+                         state.cluster_dword("MaximumParallelMigrations"));
 }
 
 }  // namespace

@@ -88,10 +88,13 @@ DirtyHabit habit_of(const pb::VmConfig& config) {
   return DirtyHabit::hot_set(guest, hot * kPageBytes, kHotSetDivisor);
 }
 
-DirtyPieces modelled_memory(const pb::VmConfig& config) {
-  const DirtyHabit habit = habit_of(config);
-  return {habit,
-          config.fill() == pb::FILL_ZERO ? habit.working_set_bytes() : config.memory_bytes()};
+std::uint64_t bytes_in_use(const pb::VmConfig& config) {
+  return config.fill() == pb::FILL_ZERO ? working_set_pages_of(config) * kPageBytes
+                                        : config.memory_bytes();
+}
+
+DirtyPieces modelled_memory(const pb::VmConfig& config, std::uint64_t grown_bytes) {
+  return {habit_of(config), bytes_in_use(config) + grown_bytes};
 }
 
 GuestModel::GuestModel(const pb::VmConfig& config, DeviceState state)

@@ -56,9 +56,12 @@ DeviceState fresh_device_state(const pb::VmConfig& config, std::uint64_t boot_id
 //   hot set     the same for the two parts of the working set, each with its share of the writes
 DirtyHabit habit_of(const pb::VmConfig& config);
 
-// The memory of a VM whose pages nobody tracks, as a migration begins: all of it is dirty, or what
-// the guest writes to if the boot leaves the rest untouched.
-DirtyPieces modelled_memory(const pb::VmConfig& config);
+// Returns how much of its startup memory a migration copies: all of it, or only the working set if
+// the boot leaves the rest untouched.
+std::uint64_t bytes_in_use(const pb::VmConfig& config);
+
+// The memory of a VM whose pages nobody tracks, as a migration begins.
+DirtyPieces modelled_memory(const pb::VmConfig& config, std::uint64_t grown_bytes = 0);
 
 class GuestModel {
  public:

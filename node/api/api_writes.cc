@@ -71,7 +71,8 @@ void Api::forecast_migration(const CallPtr& call) {
   after_read(call, [this, call, request] {
     const pb::Request::Migrate asked = of_known_vm(request->migrate());
     const auto tell = [this, call, asked](const std::optional<pb::PeerMessage::LiveReply>& live) {
-      const auto plan = plan_migration(node_.state(), asked, watched(asked.vm(), live));
+      const auto plan =
+          plan_migration(node_.state(), asked, watched(asked.vm(), live), node_.wall_time());
       if (!plan) return refuse(call, plan.error());
       answer(call, render::forecast(node_.state(), asked, plan.value()));
     };

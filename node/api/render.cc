@@ -154,27 +154,35 @@ json::object migration_check(const ClusterState& state, const pb::Vm& vm,
 }
 
 json::object forecast(const ClusterState& state, const pb::Request::Migrate& asked,
-                      const PlannedMigration& plan) {
-  const MigrationForecast& told = plan.forecast;
+                      const PlannedMigration& planned) {
+  const MigrationPlan& plan = planned.plan;
+  const MigrationForecast& told = planned.forecast;
+  const DirtyModel guest = plan.guest.in_numbers();
   return {{"vm", asked.vm()},
-          {"from", name_of(state, state.vm(asked.vm())->owner())},
-          {"to", name_of(state, asked.target())},
+          {"from", name_of(state, plan.source)},
+          {"to", name_of(state, plan.target)},
           {"converges", told.ends_with == PrecopyDecision::kSwitch},
-          {"succeeds", told.ends_with != PrecopyDecision::kFail},
+          {"succeeds", told.succeeds()},
           {"post_copy", told.ends_with == PrecopyDecision::kPostCopy},
           {"rounds", told.rounds},
           {"bytes_sent", told.sent_bytes},
           {"total_ms", milliseconds(told.total)},
           {"downtime_ms", milliseconds(told.downtime)},
-          {"dirty_bytes_per_second", plan.guest.bytes_per_second},
-          {"working_set_bytes", plan.guest.working_set_bytes},
-          {"sent_bytes_per_second", plan.link_bytes_per_second},
-          {"link_basis", text(plan.link_basis)},
+          {"dirty_bytes_per_second", guest.bytes_per_second},
+          {"working_set_bytes", guest.working_set_bytes},
+          {"sent_bytes_per_second", planned.link_bytes_per_second},
+          {"link_basis", text(planned.link_basis)},
           {"memory_bytes", plan.memory_bytes},
-          {"setup_ms", milliseconds(plan.setup)},
+          {"setup_ms", milliseconds(plan.times.setup_time)},
           {"throttle_percent", told.throttle_percent},
-          {"is_watched", plan.is_watched},
-          {"not_converging", told.not_converging}};
+          {"is_watched", planned.is_watched},
+          {"not_converging", told.not_converging},
+          {"failure", told.failure},
+          {"setup_timeout_ms", milliseconds(plan.times.setup_timeout)},
+          {"move_timeout_ms", milliseconds(plan.times.move_timeout)},
+          {"other_migrations", planned.other_migrations},
+          {"close_limits", json::array(planned.close_limits.begin(), planned.close_limits.end())},
+          {"not_modelled", json::array(kNotForecast.begin(), kNotForecast.end())}};
 }
 
 json::value job_error(const pb::Task& task) {

@@ -37,7 +37,7 @@ boost::json::object transport(const TransportCounters& counters);
 boost::json::object migration_check(const ClusterState& state, const pb::Vm& vm,
                                     const pb::Request::Migrate& asked);
 boost::json::object forecast(const ClusterState& state, const pb::Request::Migrate& asked,
-                             const PlannedMigration& plan);
+                             const PlannedMigration& planned);
 // The result of Msvm_MigrationJob.GetError. It is null if the job has not failed.
 boost::json::value job_error(const pb::Task& task);
 boost::json::object event(const pb::EventRecord& event, const ClusterState& state);

@@ -6,7 +6,6 @@
 #include <boost/json/parse.hpp>
 
 #include "cluster/fault/answer.h"
-#include "cluster/migration/progress.h"
 #include "cluster/state/vm_row.h"
 #include "node/api/answer_faults.h"
 #include "node/api/arguments.h"
@@ -31,8 +30,8 @@ struct HeldMigration {
       if (row.at("error").is_object() && row.at("error").at("message").as_string() == message) {
         return held.fail(message);
       }
-      const bool is_in_setup = !row.at("is_complete").as_bool() &&
-                               row.at("progress").to_number<std::uint32_t>() < kProgressInTransfer;
+      const bool is_in_setup =
+          row.at("migration_status") == "Queued" || row.at("migration_status") == "Setup";
       is_in_setup&& polls_left > 0 ? held.poll(polls_left - 1) : held.respond(held.accepted);
     });
   }

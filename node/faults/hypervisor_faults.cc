@@ -61,6 +61,9 @@ class Faults final : public HypervisorFaults {
   std::unique_ptr<DataFaults> connection_to(NodeId peer) override {
     return std::make_unique<Connection>(self_, peer, switchboard_);
   }
+  std::uint64_t rate_to(NodeId peer) override {
+    return switchboard_.rate(self_, peer, Traffic::kData);
+  }
   std::shared_ptr<VolumePort> around(std::shared_ptr<VolumePort> volume) override {
     return faulty_volume(std::move(volume), self_, switchboard_);
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cluster/fault/selector.h"
+#include "cluster/migration/bandwidth.h"
 
 namespace failsim::node {
 namespace {
@@ -183,6 +184,20 @@ bool Switchboard::hits(const Rule& rule, const fault::Link& link, Traffic traffi
   if (std::find(links.begin(), links.end(), link) == links.end()) return false;
   if (fault::is_of_volume(link)) return true;
   return rule.fault.order.only_traffic().value_or(traffic) == traffic;
+}
+
+std::uint64_t Switchboard::rate(NodeId from, NodeId to, Traffic traffic) const {
+  const std::lock_guard lock(mutex_);
+  const fault::Link link(from, to);
+  std::uint64_t lowest = 0;
+  for (const Rule& rule : rules_) {
+    const fault::Order& order = rule.fault.order;
+    if (order.kind->effect != Effect::kRate || !hits(rule, link, traffic)) continue;
+    if (order.only_network() != 0 && order.only_network() != cuts_of(link, traffic).route(0))
+      continue;
+    lowest = smaller_bandwidth(lowest, static_cast<std::uint64_t>(order.value("rate")));
+  }
+  return lowest;
 }
 
 Passage Switchboard::passage(NodeId from, NodeId to, Traffic traffic, std::uint64_t bytes,

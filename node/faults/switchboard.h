@@ -110,6 +110,8 @@ class Switchboard {
   // Of a message of so many bytes that is sent now.
   Passage passage(NodeId from, NodeId to, Traffic traffic, std::uint64_t bytes,
                   NetworkId network = 0);
+  // Returns the lowest rate to which a fault limits this traffic, or 0.
+  std::uint64_t rate(NodeId from, NodeId to, Traffic traffic) const;
   // When it may go on, as far as is known now: a fault that is healed lets go of it.
   Time due(const Passage& passage) const;
   // On this network; on all of them if it is 0.

@@ -35,6 +35,9 @@ class HypervisorFaults {
 
   // Of a connection from this node to the peer.
   virtual std::unique_ptr<DataFaults> connection_to(NodeId peer) = 0;
+  // Returns the rate to which a fault limits that connection, or 0. A modelled VM sends too few
+  // bytes for the connection itself to slow it down.
+  virtual std::uint64_t rate_to(NodeId /*peer*/) { return 0; }
   virtual std::shared_ptr<VolumePort> around(std::shared_ptr<VolumePort> volume) = 0;
 
   enum class Step { kPrepare, kStart, kSave, kResume };

@@ -124,8 +124,8 @@ std::vector<std::byte> message_frame(FrameType type, const std::string& payload)
 }
 
 std::string decode_refusal(std::span<const std::byte> bytes) {
-  if (std::ranges::equal(bytes.first(std::min(bytes.size(), kFrameHeaderBytes)),
-                         acknowledge_frame())) {
+  while (std::ranges::equal(bytes.first(std::min(bytes.size(), kFrameHeaderBytes)),
+                            acknowledge_frame())) {
     bytes = bytes.subspan(kFrameHeaderBytes);
   }
   if (bytes.size() < kFrameHeaderBytes) return "";
@@ -148,7 +148,7 @@ std::vector<std::byte> welcome_frame(const std::vector<std::uint32_t>& write_cou
   std::vector<std::byte> body;
   body.reserve(write_counts.size() * kWriteCountBytes);
   for (const std::uint32_t count : write_counts) put(count, body);
-  return frame_of(FrameType::kWelcome, body, kAcceptsSplicedPages);
+  return frame_of(FrameType::kWelcome, body, kAcceptsSplicedPages | kAcknowledgesModelled);
 }
 
 std::vector<std::uint32_t> decode_write_counts(std::span<const std::byte> bytes) {

@@ -32,6 +32,9 @@
 // the acknowledge back. It does so before the round ends, while the dirty bits still show every
 // write since the pages were taken. A wrong checksum thus always means corruption.
 //
+// An acknowledge also follows each modelled frame and each round of pre-copy, so that the source
+// counts only what has arrived.
+//
 // Several streams. They are connections of one transfer: same job, same attempt. A page always goes
 // by the same stream, stream_of(page) in cluster/migration/precopy.h, so TCP keeps the order of its
 // versions, and a round needs no barrier among the streams. Whoever adds a kind of page frame has
@@ -55,6 +58,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/migration/dirty_memory.h"
 #include "cluster/migration/precopy.h"
 
 namespace failsim::node {
@@ -63,6 +67,8 @@ inline constexpr std::uint32_t kDataPathVersion = 2;  // of a hello
 // A feature bit of a welcome: the target understands the frames spliced and acknowledge. Older
 // releases neither set nor read it.
 inline constexpr std::uint32_t kAcceptsSplicedPages = 1;
+// Another one: the target also answers an acknowledge for a modelled VM.
+inline constexpr std::uint32_t kAcknowledgesModelled = 2;
 
 enum class FrameType : std::uint16_t {
   kHello = 1,
@@ -111,8 +117,6 @@ inline constexpr std::uint64_t kUnsettledSeal = std::uint64_t{1} << 32;
 inline std::uint64_t seal_of(std::optional<std::uint32_t> checksum) {
   return checksum ? *checksum : kUnsettledSeal;
 }
-// Pages of one frame: large enough that calls and headers cost little.
-inline constexpr std::uint64_t kFramePageBytesMax = std::uint64_t{512} << 10;
 inline constexpr std::uint32_t kFrameRunsMax = kFramePageBytesMax / kPageBytes;
 // The most spliced pages between two acknowledges. This bounds how late corruption is noticed.
 inline constexpr std::uint64_t kUnacknowledgedPagesMax = (std::uint64_t{32} << 20) / kPageBytes;

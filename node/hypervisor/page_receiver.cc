@@ -37,14 +37,13 @@ bool PageReceiver::take(const FrameHeader& header) {
     received_bytes_ += header.bytes;
     return true;
   }
+  if (header.type == FrameType::kAcknowledge) return take_acknowledge();
   if (!memory_.is_mapped()) return refuse("contains pages for a VM that has none");
   switch (header.type) {
     case FrameType::kPages:
       return take_pages(header);
     case FrameType::kSplicedPages:
       return take_spliced(header);
-    case FrameType::kAcknowledge:
-      return take_acknowledge();
     case FrameType::kCompressedPages:
       return take_compressed(header);
     case FrameType::kZeroPages:

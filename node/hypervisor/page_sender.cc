@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cassert>
 
-#include "cluster/migration/bandwidth.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/hypervisor.h"
@@ -14,8 +13,6 @@ namespace {
 
 constexpr std::uint64_t kSmallestBudget = 64 * 1024;
 constexpr std::uint64_t kFramesPerSecond = 100;
-// Of the link of a modelled VM whose migration has no bandwidth limit.
-constexpr Duration kModelledSlice = 20 * kMillisecond;
 
 }  // namespace
 
@@ -116,17 +113,31 @@ Io PageSender::send_body(FrameType type, std::size_t entries) {
 }
 
 Io PageSender::send_modelled(std::uint64_t bytes) {
-  // A sender that is behind its limit may catch up, but not faster than the link.
-  const std::uint64_t fastest = std::max(link_.bandwidth.rate(), kModelledLinkSpeed);
-  const Time until = std::max(link_.bandwidth.take_and_finish(bytes, boottime_now()),
-                              boottime_now() + time_to_send(bytes, fastest));
-  for (Time now = boottime_now(); now < until; now = boottime_now()) {
-    const Io paused = channel_.pause(std::min(until, now + kModelledSlice));
-    if (paused != Io::kDone) return paused;
-  }
-  const Io sent = send_header({FrameType::kModelled, 0, bytes});
-  link_.bytes_sent += bytes;
-  return sent;
+  append_header({FrameType::kModelled, 0, bytes}, kept_back_);
+  return is_modelled_acknowledged_ ? request_acknowledge() : flush();
+}
+
+Io PageSender::await_acknowledge(Time until, bool& has_arrived) {
+  has_arrived = true;
+  if (!is_modelled_acknowledged_) return Io::kDone;
+  const Io waited = channel_.await_input(until, has_arrived);
+  if (waited != Io::kDone || !has_arrived) return waited;
+  return channel_.expect(acknowledge_frame(), kStreamSilenceLimit);
+}
+
+Io PageSender::await_delivery() {
+  if (!can_splice_) return Io::kDone;
+  const Io asked = request_acknowledge();
+  return asked == Io::kDone ? channel_.expect(acknowledge_frame(), kStreamSilenceLimit) : asked;
+}
+
+// No spliced pages are open, so the seals can follow without waiting for the answer.
+Io PageSender::request_acknowledge() {
+  assert(unacknowledged_.pages == 0);
+  body_.clear();
+  append_seals({}, body_);
+  begin_frame({FrameType::kAcknowledge});
+  return send_all();
 }
 
 Io PageSender::send_header(const FrameHeader& header) {

@@ -46,8 +46,14 @@ class PageSender {
   Io send_zero(const PageRuns& runs);
   // At most kCopiesMax.
   Io send_copies(const std::vector<PageCopy>& copies);
-  // As if `bytes` of pages had been sent: takes the time, sends the size.
+  // Sends the size of a part of modelled memory, and asks the target to acknowledge it.
   Io send_modelled(std::uint64_t bytes);
+  // Waits until the oldest such part is acknowledged, or until the time or a wake-up. Call it only
+  // while a part is unacknowledged. With an older target, a part counts as acknowledged at once.
+  Io await_acknowledge(Time until, bool& has_arrived);
+  // Waits until the target has read all pages that were sent, unless it is too old to answer.
+  Io await_delivery();
+  Io pause(Time until) { return channel_.pause(until); }
   Io send_header(const FrameHeader& header);
   Io send_message(FrameType type, const std::string& payload);
   // Nothing is kept back any more.
@@ -55,6 +61,7 @@ class PageSender {
 
   // Records that the target accepts spliced pages.
   void allow_splicing() { can_splice_ = true; }
+  void expect_modelled_acknowledged() { is_modelled_acknowledged_ = true; }
   bool can_splice() const { return can_splice_; }
   // Of the pages that send_pages() sent last, in their order.
   const std::vector<std::uint64_t>& seals() const { return seals_; }
@@ -63,6 +70,7 @@ class PageSender {
   std::uint64_t frame_budget() const;
 
  private:
+  Io request_acknowledge();
   Io wait_for_bandwidth(std::uint64_t bytes);
   Io send_runs(FrameType type, GuestMemory& memory, const PageRuns& runs);
   void seal(GuestMemory& memory, const PageRuns& runs);
@@ -73,12 +81,13 @@ class PageSender {
   Channel& channel_;
   SharedLink& link_;
   bool can_splice_ = false;
+  bool is_modelled_acknowledged_ = false;
   PageRuns unacknowledged_;  // spliced pages whose seals have not been sent
   // Reused.
   std::vector<std::byte> head_;
   std::vector<std::byte> body_;
   std::vector<std::uint64_t> seals_;
-  std::vector<std::byte> kept_back_;  // the seals of the last frame
+  std::vector<std::byte> kept_back_;  // the seals of the last frame, or a modelled frame
   std::vector<iovec> pieces_;
 };
 

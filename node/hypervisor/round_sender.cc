@@ -5,6 +5,7 @@
 
 #include <time.h>
 
+#include "cluster/migration/dirty_memory.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 
@@ -33,13 +34,6 @@ Duration thread_time() {
   return used.tv_sec * kSecond + used.tv_nsec;
 }
 
-// A guest that writes in order comes back last to what it has just written: who follows it through
-// its pages sends each when it will keep longest. With some distance, so as not to overtake it.
-std::uint64_t behind_writer(std::uint64_t written, std::uint64_t first, std::uint64_t last) {
-  const std::uint64_t pages = last - first + 1;
-  return first + (std::clamp(written, first, last) - first + pages - pages / 8) % pages;
-}
-
 template <typename Each>
 void for_each_page(const PageRuns& runs, Each each) {
   for (const PageRun& run : runs.runs) {
@@ -58,7 +52,20 @@ RoundSender::RoundSender(PageSender& sender, SharedLink& link, GuestMemory& memo
 }
 
 Io RoundSender::send_round(const Hooks& hooks) {
-  return send_all(memory_.dirty(), hooks, {});
+  DirtyBitmap& dirty = memory_.dirty();
+  // The order does not matter to a guest that has paused.
+  if (entry_page_ == 0 || !hooks.ends_early) return send_all(dirty, hooks, {});
+  const auto send_half = [&](bool is_from_entry) {
+    return send_all(dirty, hooks, [&](PageRuns& piece) {
+      rest_.clear();
+      for_each_page(piece, [&](std::uint64_t page) {
+        (page >= entry_page_) == is_from_entry ? rest_.append(page) : dirty.set(page);
+      });
+      std::swap(piece, rest_);
+    });
+  };
+  const Io sent = send_half(true);
+  return sent == Io::kDone ? send_half(false) : sent;
 }
 
 Io RoundSender::send_first_round(DirtyBitmap& unsent, const Hooks& hooks) {
@@ -77,17 +84,21 @@ Io RoundSender::send_first_round(DirtyBitmap& unsent, const Hooks& hooks) {
       std::swap(piece, rest_);
     });
   };
-  std::uint64_t first_left = memory_.pages();
-  std::uint64_t last_left = 0;
+  // A page between two written pages is taken to be in the working set, too.
+  std::uint64_t first_left = 0;
+  while (first_left < memory_.pages() && !dirty.test(first_left)) ++first_left;
+  std::uint64_t last_left = first_left == memory_.pages() ? 0 : memory_.pages() - 1;
+  while (last_left > first_left && !dirty.test(last_left)) --last_left;
   Io sent = send_those([&](std::uint64_t page) {
-    if (!dirty.test(page)) return true;
+    if ((page < first_left || page > last_left) && !dirty.test(page)) return true;
     first_left = std::min(first_left, page);
-    last_left = page;
+    last_left = std::max(last_left, page);
     return false;
   });
   if (sent != Io::kDone || first_left > last_left) return sent;
-  const std::uint64_t start = behind_writer(memory_.last_written(), first_left, last_left);
-  sent = send_those([start](std::uint64_t page) { return page >= start; });
+  const std::uint64_t written = std::clamp(memory_.last_written(), first_left, last_left);
+  entry_page_ = first_left + behind_writer(written - first_left, last_left - first_left + 1);
+  sent = send_those([this](std::uint64_t page) { return page >= entry_page_; });
   return sent == Io::kDone ? send_those([](std::uint64_t) { return true; }) : sent;
 }
 

@@ -70,6 +70,9 @@ class RoundSender {
   RepeatedPages repeated_;
   std::optional<CompressionGauge> gauge_;
   std::optional<PageCompressor> compressor_;
+  // Every round begins where the first one entered the written pages, so the course of pre-copy
+  // does not depend on where a sequential guest happens to be.
+  std::uint64_t entry_page_ = 0;
   PageRuns zero_;  // of this round, not sent yet
   // ---- of the piece that is being sent ----
   PageRuns written_;

@@ -143,6 +143,7 @@ bool SourceConnections::hear_welcome(std::uint32_t stream) {
                          asking + " got an invalid or corrupted response");
   }
   if ((header->runs & kAcceptsSplicedPages) != 0) sender(stream).allow_splicing();
+  if ((header->runs & kAcknowledgesModelled) != 0) sender(stream).expect_modelled_acknowledged();
   if (!counts.empty()) kept_counts_ = decode_write_counts(counts);
   return true;
 }
@@ -158,6 +159,13 @@ bool SourceConnections::wait(Time until, const std::string& doing) {
 bool SourceConnections::send_missing(const std::vector<std::uint64_t>& missing) {
   return check(send_frame(streams_[0]->channel, missing_frame(missing), kStreamSilenceLimit),
                "naming the pages that will follow");
+}
+
+bool SourceConnections::await_delivery() {
+  for (std::uint32_t stream = 0; stream < streams(); ++stream) {
+    if (!check(sender(stream).await_delivery(), stream, "sending memory")) return false;
+  }
+  return true;
 }
 
 bool SourceConnections::end_streams() {

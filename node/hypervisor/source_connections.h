@@ -55,6 +55,8 @@ class SourceConnections {
   // Until the time or a wake-up; also before connect(). Over if the target has gone.
   bool wait(Time until, const std::string& doing);
   bool send_missing(const std::vector<std::uint64_t>& missing);
+  // Waits until the target has read everything that was sent on any stream.
+  bool await_delivery();
   // Nothing will be sent on them any more; the first goes on.
   bool end_streams();
   // What is still in the sockets is delivered: the target closes when it has read the release. Over

@@ -1,6 +1,6 @@
 // The memory of the guest as its source sends it: what is dirty, in rounds while the guest writes
 // on, and the rest when it has paused. There are two: pages that are sent (source_pages.h), and
-// those of a modelled VM, of which only the time is taken (modelled_pages.h).
+// modelled memory, of which only sizes are sent (modelled_pages.h).
 //
 // Of the thread of the transfer.
 #pragma once

@@ -30,7 +30,6 @@ void SourceReports::repeat() {
 pb::MigrationStatistics SourceReports::statistics() const {
   const std::lock_guard lock(mutex_);
   pb::MigrationStatistics statistics = estimates_;
-  statistics.set_rounds(rounds_ended_.load());
   statistics.set_bytes_sent(link_.bytes_sent.load());
   statistics.set_zero_pages(link_.zero_pages.load());
   statistics.set_duplicate_pages(link_.copied_pages.load());
@@ -47,8 +46,9 @@ std::vector<pb::MigrationRound> SourceReports::rounds() const {
 }
 
 std::uint32_t SourceReports::first_round_percent() const {
-  if (rounds_ended_.load() > 0) return 100;
-  return percent_of(bytes_taken_.load(), first_round_bytes_.load());
+  if (has_ended_round_.load()) return 100;
+  const std::uint64_t all = first_round_bytes_.load();
+  return all == 0 ? 0 : percent_of(bytes_taken_.load(), all);
 }
 
 void SourceReports::take_off(std::uint64_t bytes) {
@@ -78,9 +78,8 @@ bool SourceReports::fail(VMTaskResult result, const std::string& message) {
 void SourceReports::tell(TransferReport report) {
   report.statistics = statistics();
   report.post_copy = wants_post_copy_;
-  const std::uint32_t percent =
-      percent_sent(report.statistics.bytes_sent(), report.statistics.remaining_bytes());
-  percent_.store(std::max(percent, percent_.load()));
+  report.percent = first_round_percent();
+  percent_.store(report.percent);
   const std::lock_guard lock(mutex_);
   if (signals_.dropped()) return;
   report.rounds = rounds_;
@@ -102,15 +101,13 @@ void SourceReports::set_left(std::uint64_t bytes) {
 }
 
 void SourceReports::round_ended(std::uint64_t dirty_bytes) {
-  rounds_ended_.fetch_add(1);
+  has_ended_round_.store(true);
   bytes_remaining_.store(dirty_bytes);
 }
 
 void SourceReports::note_sent() {
   bytes_remaining_.store(bytes_left_.load());
-  const bool has_progressed = rounds_ended_.load() == 0 &&
-                              percent_sent(link_.bytes_sent.load(), bytes_remaining_.load()) >=
-                                  percent_.load() + kReportEveryPercent;
+  const bool has_progressed = first_round_percent() >= percent_.load() + kReportEveryPercent;
   if (has_progressed || boottime_now() >= said_at_ + kReportEvery) say_again();
 }
 

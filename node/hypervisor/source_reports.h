@@ -31,8 +31,8 @@ class SourceReports {
   void repeat();
   pb::MigrationStatistics statistics() const;
   std::vector<pb::MigrationRound> rounds() const;
-  // Of what was sent, as far as it is reported: others know no more, and what they show is not to
-  // fall when the transfer is over.
+  // Returns first_round_percent() as of the last report. Other nodes know no more, and the progress
+  // that they show must not fall when the transfer is over.
   std::uint32_t percent() const { return percent_.load(); }
   // Returns the share of the first round that has been sent, which is 100 in later rounds.
   std::uint32_t first_round_percent() const;
@@ -54,7 +54,6 @@ class SourceReports {
   void round_ended(std::uint64_t dirty_bytes);
   // Shows how far it is, and says so now and then, whatever the round.
   void note_sent();
-  void all_sent() { percent_.store(100); }
 
  private:
   void tell(TransferReport report);
@@ -65,7 +64,7 @@ class SourceReports {
   const ReportTransfer report_;
 
   std::atomic<std::uint32_t> percent_ = 0;
-  std::atomic<std::uint32_t> rounds_ended_ = 0;
+  std::atomic<bool> has_ended_round_ = false;
   std::atomic<std::uint64_t> bytes_left_ = 0;
   std::atomic<std::uint64_t> bytes_taken_ = 0;
   std::atomic<std::uint64_t> first_round_bytes_ = 0;

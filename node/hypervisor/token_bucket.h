@@ -41,11 +41,6 @@ class TokenBucket {
     }
     rate_ = bytes_per_second;
   }
-  // The time at which `bytes`, taken now, have gone.
-  Time take_and_finish(std::uint64_t bytes, Time now) {
-    take(bytes, now);
-    return free_at_;
-  }
 
  private:
   std::uint64_t rate_;
@@ -77,10 +72,6 @@ class SharedBucket {
     const std::lock_guard lock(mutex_);
     bucket_.set_rate(bytes_per_second, now);
     rate_.store(bytes_per_second, std::memory_order_relaxed);
-  }
-  Time take_and_finish(std::uint64_t bytes, Time now) {
-    const std::lock_guard lock(mutex_);
-    return bucket_.take_and_finish(bytes, now);
   }
 
  private:

@@ -8,6 +8,7 @@
 
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
+#include "cluster/migration/deadlines.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/vm/task_result.h"
 
@@ -15,8 +16,7 @@ namespace failsim::node {
 
 using ReportTransfer = std::function<void(const TransferReport&)>;
 
-// A peer that is silent this long has failed; while a transfer is set up, this long.
-inline constexpr Duration kStreamSilenceLimit = 30 * kSecond;
+// While a connection is opened, this replaces kStreamSilenceLimit.
 inline constexpr Duration kSetupSilenceLimit = 5 * kSecond;
 // Between frames a source may be quiet for as long as the migration may last: it pauses between
 // rounds, and waits for the order to finish. The phases of the migration have deadlines.

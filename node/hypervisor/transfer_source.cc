@@ -4,8 +4,9 @@
 #include <utility>
 
 #include "cluster/base/wide.h"
-#include "cluster/migration/bandwidth.h"
 #include "cluster/migration/forecast.h"
+#include "cluster/migration/transfer_model.h"
+#include "cluster/transfer_bandwidth.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/modelled_pages.h"
@@ -15,15 +16,14 @@
 namespace failsim::node {
 namespace {
 
-// Between rounds of a converged transfer, which only wait for the order to finish.
-constexpr Duration kShortestPause = 2 * kMillisecond;
-constexpr Duration kLongestPause = 20 * kMillisecond;
+// Returns 0 if nothing limits the transfer.
+std::uint64_t bandwidth_of_transfer(const TransferOrder& order) {
+  return bandwidth_of(order, order.config.modelled() ? kModelledLinkSpeed : 0);
+}
 
-// Returns 0 if nothing limits the transfer. The order's limit already includes MigrationLinkSpeed.
-std::uint64_t bandwidth_of(const TransferOrder& order) {
-  const bool needs_default = order.config.modelled() && order.link_bytes_per_second == 0;
-  return smaller_bandwidth(order.parameters.bandwidth_bytes_per_second(),
-                           needs_default ? kModelledLinkSpeed : 0);
+// Grown memory is modelled in every VM, so it needs a rate even if the pages have no limit.
+std::uint64_t rate_of_modelled_memory(const TransferOrder& order) {
+  return bandwidth_of(order, kModelledLinkSpeed);
 }
 
 }  // namespace
@@ -35,10 +35,11 @@ TransferSource::TransferSource(TransferOrder order, SourceRoute route, GuestSche
       observations_(observations),
       signals_(std::make_shared<SourceSignals>(streams_of(order_))),
       signal_(signals_->of(0)),
-      link_(bandwidth_of(order_)),
+      link_(bandwidth_of_transfer(order_)),
       reports_(order_, link_, *signals_, std::move(report)),
       breakpoints_(route_.breakpoints, order_, signal_.abort_flag()),
       guest_(std::make_shared<SourceGuest>(order_, route_.node, scheduler, signals_)),
+      modelled_rate_(rate_of_modelled_memory(order_)),
       connections_(order_, route_, *signals_, link_, reports_),
       wait_for_guest_(
           [this] { return connections_.wait(kNever, "waiting for the guest to pause"); }),
@@ -57,7 +58,8 @@ void TransferSource::suspend(bool suspended) {
 }
 
 void TransferSource::limit_bandwidth(const TransferOrder& order) {
-  const std::uint64_t bytes_per_second = bandwidth_of(order);
+  modelled_rate_.store(rate_of_modelled_memory(order));
+  const std::uint64_t bytes_per_second = bandwidth_of_transfer(order);
   if (link_.bandwidth.rate() == bytes_per_second) return;
   link_.bandwidth.set_rate(bytes_per_second, boottime_now());
   signal_.wake();
@@ -73,6 +75,7 @@ void TransferSource::drop() {
 void TransferSource::run() {
   if (stream() && is_post_copy()) serve_pages();
   guest_->end_throttle();
+  grown_.reset();
   memory_.reset();
   connections_.close();
   guest_memory_.reset();
@@ -93,6 +96,10 @@ bool TransferSource::find_guest() {
   auto found = guest_->find(wait_for_guest_, why);
   if (!found) return without_guest(why);
   guest_memory_ = std::move(found->memory);
+  if (order_.config.modelled()) {
+    found->habit = habit_of(order_.config);
+    found->habit->set_steps_per_second(dirty_rate());
+  }
   foresee(found->habit);
   return true;
 }
@@ -103,12 +110,14 @@ bool TransferSource::without_guest(const std::string& why) {
 
 void TransferSource::foresee(const std::optional<DirtyHabit>& guest) {
   PrecopyKnowledge knowledge{guest, {}};
-  const PrecopySettings settings = settings_of(order_.parameters);
+  PrecopySettings settings = settings_of(order_.parameters);
+  settings.bandwidth_bytes_per_second = link_.bandwidth.rate();
   const std::uint64_t bytes = order_.config.memory_bytes();
   const std::uint64_t link =
       smaller_bandwidth(route_.link_bytes_per_second, link_.bandwidth.rate());
   if (guest && link > 0) {
-    const MigrationForecast told = forecast(settings, bytes, *guest, link);
+    const MigrationForecast told =
+        forecast({*guest, bytes_in_use(order_.config) + order_.grown_bytes, {link}, settings});
     knowledge.expected = {told.total, told.downtime};
   }
   policy_ = PrecopyPolicy(settings, bytes, std::move(knowledge));
@@ -119,14 +128,15 @@ void TransferSource::foresee(const std::optional<DirtyHabit>& guest) {
 // same write count. The counts and the clear dirty bits are of one moment, because the guest thread
 // makes them.
 bool TransferSource::prepare_memory() {
+  if (order_.grown_bytes > 0) grown_ = modelled_pages({DirtyHabit(), order_.grown_bytes});
   if (!guest_memory_->is_mapped()) {
-    memory_ = modelled_pages();
+    memory_ = modelled_pages(modelled_memory(order_.config));
     return true;
   }
   SourcePages::Settings settings;
   settings.compress = order_.parameters.compression() == pb::COMPRESSION_ZSTD;
   settings.faults = route_.faults;
-  settings.is_suspended = [this] { return suspended_.load(); };
+  settings.is_suspended = [this] { return interrupts_pass(); };
   settings.before_piece = [this] { pass_transfer_breakpoint(); };
   auto pages = std::make_unique<SourcePages>(guest_memory_, connections_, *signals_, link_,
                                              reports_, std::move(settings));
@@ -143,25 +153,29 @@ bool TransferSource::prepare_memory() {
   return true;
 }
 
-std::unique_ptr<SourceMemory> TransferSource::modelled_pages() {
-  auto look = [this] {
-    const auto faulty =
-        route_.faults != nullptr ? route_.faults->dirty_rate(order_.vm) : std::nullopt;
-    const Wide full = faulty.value_or(order_.config.dirty_bytes_per_second());
-    // Small parts keep the progress current, and let a suspend take effect soon.
-    const std::uint64_t part =
-        std::min(link_.bandwidth.rate() / 20, order_.config.memory_bytes() / 100);
-    return ModelledPages::Moment{
-        std::min(boottime_now(), guest_->stopped_at()),
-        static_cast<std::uint64_t>(full * (100 - guest_->throttle_percent()) / 100),
-        std::max(part, kPageBytes)};
+std::uint64_t TransferSource::dirty_rate() const {
+  const auto faulty =
+      route_.faults != nullptr ? route_.faults->dirty_rate(order_.vm) : std::nullopt;
+  return faulty.value_or(order_.config.dirty_bytes_per_second());
+}
+
+std::uint64_t TransferSource::modelled_rate() const {
+  return smaller_bandwidth(modelled_rate_.load(),
+                           route_.faults != nullptr ? route_.faults->rate_to(order_.peer) : 0);
+}
+
+std::unique_ptr<SourceMemory> TransferSource::modelled_pages(DirtyPieces memory) {
+  ModelledPages::Surroundings around;
+  around.executed_until = [this] { return std::min(boottime_now(), guest_->stopped_at()); };
+  around.dirty_rate = [this] {
+    return static_cast<std::uint64_t>(Wide{dirty_rate()} * (100 - guest_->throttle_percent()) /
+                                      100);
   };
-  auto send_part = [this](std::uint64_t bytes) {
-    pass_transfer_breakpoint();
-    return wait_while_suspended() &&
-           connections_.check(connections_.sender(0).send_modelled(bytes), "sending memory");
-  };
-  return std::make_unique<ModelledPages>(order_.config, reports_, look, send_part);
+  around.link_rate = [this] { return modelled_rate(); };
+  around.ends_early = [this] { return interrupts_pass(); };
+  around.after_progress = [this] { pass_transfer_breakpoint(); };
+  return std::make_unique<ModelledPages>(std::move(memory), connections_, link_, reports_,
+                                         std::move(around));
 }
 
 // ---- rounds -------------------------------------------------------------------------------------
@@ -172,37 +186,70 @@ void TransferSource::pass_transfer_breakpoint() {
   breakpoints_.pass({MigrationState::kDataTransfer, reports_.first_round_percent()});
 }
 
+// After pre-copy has converged, further rounds keep the target up to date until Move begins. They
+// belong to the switchover.
 bool TransferSource::send_rounds() {
-  std::uint32_t round = 0;
-  for (;;) {
-    const Time started = boottime_now();
-    const std::uint64_t sent_before = link_.bytes_sent.load();
-    if (!send_round(round) || !wait_while_suspended()) return false;
-    // One that stood still in between says nothing of the link and the guest: it does not count.
-    if (std::exchange(was_suspended_, false)) continue;
-    const Duration duration = boottime_now() - started;
-    const RoundEnd end{link_.bytes_sent.load() - sent_before, duration, memory_->dirty_bytes()};
-    if (!round_ended(round++, end)) return false;
-    if (is_finish_ordered()) return true;
-    if (!converged_) continue;
-    const Duration pause = std::clamp(duration, kShortestPause, kLongestPause);
-    if (!await_finish(boottime_now() + pause)) return false;
-    if (is_finish_ordered()) return true;
+  while (!ends_pre_copy()) {
+    RoundEnd end;
+    if (!send_round(end)) return false;
+    if (ends_pre_copy()) break;
+    if (!round_ended(end)) return false;
+    if (converged_ && !await_finish(boottime_now() + kCatchUpInterval)) return false;
   }
+  return true;
 }
 
-bool TransferSource::send_round(std::uint32_t round) {
-  return memory_->send_round() &&
-         connections_.check(connections_.sender(0).send_header({FrameType::kRoundEnd, 0, round}),
-                            "sending a pre-copy round");
+// A suspension ends a pass through the memory, and the round continues with another pass.
+bool TransferSource::send_round(RoundEnd& end) {
+  const Time started = boottime_now();
+  const std::uint64_t sent_before = link_.bytes_sent.load();
+  do {
+    was_interrupted_ = false;
+    if (!send_pass()) return false;
+    const Time ended = boottime_now();
+    if (!wait_while_suspended()) return false;
+    if (was_interrupted_) end.suspended += boottime_now() - ended;
+  } while (was_interrupted_ && !ends_pre_copy());
+  end.bytes_sent = link_.bytes_sent.load() - sent_before;
+  end.duration = boottime_now() - started - end.suspended;
+  end.dirty_bytes = dirty_bytes();
+  return true;
 }
 
-bool TransferSource::round_ended(std::uint32_t round, const RoundEnd& end) {
+bool TransferSource::send_pass() {
+  reports_.set_left(dirty_bytes());
+  pass_transfer_breakpoint();
+  if (grown_ != nullptr) {
+    if (!grown_->send_round()) return false;
+    if (grown_->dirty_bytes() > 0) return true;
+    grown_.reset();
+  }
+  if (!memory_->send_round()) return false;
+  const Io marked = connections_.sender(0).send_header({FrameType::kRoundEnd, 0, policy_.rounds()});
+  if (!connections_.check(marked, "sending a pre-copy round")) return false;
+  // Modelled memory has waited for its acknowledgements already.
+  const bool is_decisive = guest_memory_->is_mapped() && !converged_ && !was_interrupted_;
+  return !is_decisive || connections_.await_delivery();
+}
+
+bool TransferSource::interrupts_pass() {
+  const bool interrupts = suspended_.load() || ends_pre_copy();
+  if (interrupts) was_interrupted_ = true;
+  return interrupts;
+}
+
+std::uint64_t TransferSource::dirty_bytes() {
+  return memory_->dirty_bytes() + (grown_ == nullptr ? 0 : grown_->dirty_bytes());
+}
+
+bool TransferSource::round_ended(const RoundEnd& end) {
   reports_.round_ended(end.dirty_bytes);
   pass_transfer_breakpoint();
   const bool is_decided = converged_;
+  const std::uint32_t number = policy_.rounds();
+  policy_.set_bandwidth(guest_memory_->is_mapped() ? link_.bandwidth.rate() : modelled_rate());
   const PrecopyDecision decision = is_decided ? PrecopyDecision::kSwitch : policy_.round_ended(end);
-  observe_round(round, end, is_decided, decision);
+  observe_round(number, end, is_decided, decision);
   return is_decided || perform(decision);
 }
 
@@ -237,7 +284,7 @@ bool TransferSource::await_finish(Time until) {
 bool TransferSource::wait_while_suspended() {
   if (signals_->dropped()) return false;
   if (!suspended_.load(std::memory_order_acquire)) return true;
-  was_suspended_ = true;
+  was_interrupted_ = true;
   converged_ = false;  // what was decided is out of date when it goes on
   reports_.say(pb::TRANSFER_SUSPENDED);
   guest_->end_throttle();
@@ -284,6 +331,7 @@ bool TransferSource::send_rest() {
   } else {
     // No page can change any more. The guest's last request at its disk may still be under way: the
     // pages need not wait for it.
+    reports_.set_left(dirty_bytes());
     if (!memory_->send_rest()) return false;
     reports_.round_ended(0);
   }
@@ -312,7 +360,6 @@ bool TransferSource::release() {
   reports_.note_sent();
   reports_.say(pb::TRANSFER_RELEASED);
   if (follow) return true;
-  reports_.all_sent();
   memory_.reset();
   guest_memory_.reset();
   return connections_.await_close();

@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "cluster/effects.h"
+#include "cluster/migration/dirty_pieces.h"
 #include "cluster/migration/precopy_policy.h"
 #include "node/hypervisor/source_connections.h"
 #include "node/hypervisor/source_guest.h"
@@ -58,8 +59,9 @@ class TransferSource {
   bool find_guest();
   bool prepare_memory();
   bool send_rounds();
-  bool send_round(std::uint32_t round);
-  bool round_ended(std::uint32_t round, const RoundEnd& end);
+  bool send_round(RoundEnd& end);
+  bool send_pass();
+  bool round_ended(const RoundEnd& end);
   bool perform(PrecopyDecision decision);
   bool await_finish(Time until);
   bool send_rest();
@@ -69,11 +71,18 @@ class TransferSource {
   void serve_pages();
   void pass_transfer_breakpoint();  // on the thread of any stream
 
-  std::unique_ptr<SourceMemory> modelled_pages();
+  // Returns true if the pass through the memory is to end early. Any stream's thread may call it.
+  bool interrupts_pass();
+  std::uint64_t dirty_bytes();
+  std::uint64_t dirty_rate() const;  // of a modelled guest that is not throttled
+  std::uint64_t modelled_rate() const;
+  std::unique_ptr<SourceMemory> modelled_pages(DirtyPieces memory);
   // Before the first byte: what the guest was seen to do, and what that comes to on this link.
   void foresee(const std::optional<DirtyHabit>& guest);
   void throttle_guest(std::uint32_t percent);
   bool is_finish_ordered() const { return finish_ordered_.load(std::memory_order_acquire); }
+  // The order to finish cuts any round short except the first.
+  bool ends_pre_copy() const { return is_finish_ordered() && policy_.rounds() > 0; }
   bool is_post_copy() const { return post_copy_.load(std::memory_order_acquire); }
   void observe_round(std::uint32_t number, const RoundEnd& end, bool is_decided,
                      PrecopyDecision decision) const;
@@ -91,15 +100,17 @@ class TransferSource {
   std::atomic<bool> post_copy_ = false;  // as the order to finish says
   std::atomic<bool> suspended_ = false;
   std::atomic<bool> converged_ = false;
+  std::atomic<bool> was_interrupted_ = false;  // in this pass
+  std::atomic<std::uint64_t> modelled_rate_;   // within the bandwidth limit
 
   // ---- of its thread ----
   SourceConnections connections_;
   const SourceGuest::Wait wait_for_guest_;
   std::shared_ptr<GuestMemory> guest_memory_;
   std::unique_ptr<SourceMemory> memory_;  // sends it
+  std::unique_ptr<SourceMemory> grown_;   // dynamic memory, until all of it is sent
   PrecopyPolicy policy_;
-  bool was_suspended_ = false;  // in this round
-  SourceMemory::Rest rest_;     // in post-copy
+  SourceMemory::Rest rest_;  // in post-copy
 };
 
 }  // namespace failsim::node

@@ -157,6 +157,9 @@ Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {
   if (verdict.is_empty() && result == VMTaskResult::kOutOfMemoryError) {
     verdict = blame_.for_harm(Harm::kTakesMemory, job.link.second, nullptr, lately, time);
   }
+  if (verdict.is_empty() && result == VMTaskResult::kDiskRelatedError) {
+    verdict = blame_.for_harm(Harm::kStallsVolume, job.link.second, nullptr, lately, time);
+  }
   if (verdict.is_empty()) verdict = blame_.for_transfer(job.link, *job.vm, is_slow, lately, time);
   if (verdict.is_empty()) verdict = blame_.for_lost_quorum(lately);
   // The Setup and Move phases also wait for messages between each node and the leader.

@@ -103,6 +103,8 @@ std::vector<std::function<void(Effects&)>> changes() {
       [](E& e) { e.transfers.emplace_back().parameters.set_max_rounds(1); },
       [](E& e) { e.transfers.emplace_back().is_suspended = true; },
       [](E& e) { e.transfers.emplace_back().post_copy = true; },
+      [](E& e) { e.transfers.emplace_back().link_sharers = 2; },
+      [](E& e) { e.transfers.emplace_back().grown_bytes = 1; },
       [](E& e) { e.probes_storage = true; },
       [](E& e) { e.lease_until = 0; },
       [](E& e) { e.lease_until = kSecond; },

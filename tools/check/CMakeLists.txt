@@ -8,6 +8,7 @@ add_library(invariants STATIC
   invariants/policy.cc
   invariants/record.cc
   invariants/resource.cc
+  invariants/sent_bytes.cc
   invariants/slot.cc
   invariants/statement.cc
   invariants/trouble.cc)

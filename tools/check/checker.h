@@ -73,6 +73,7 @@ class Checker : public Observer {
   void memory_used(NodeId node, std::uint64_t used, std::uint64_t memory) override;
   void image_verified(NodeId node, const std::string& vm, TaskId job, bool match) override;
   void round_ended(history::RoundEnded round) override;
+  void memory_received(const history::MemoryReceived& memory) override { tell(memory); }
 
   // ---- faults; the number names the fault when it ends ----
   std::uint64_t fault_injected(std::string text, std::vector<NodeId> nodes);

@@ -224,6 +224,13 @@ struct RoundEnded {
   bool is_decided = false;        // the switch was asked for before: rounds go on until it comes
   PrecopyDecision decision = PrecopyDecision::kContinue;
 };
+// The target of a simulated migration has received memory, or with 0 bytes the source's greeting.
+struct MemoryReceived {
+  NodeId node = kNoNode;
+  TaskId job = 0;
+  std::uint64_t attempt = 0;
+  std::uint64_t bytes = 0;
+};
 struct ImageVerified {
   NodeId node = kNoNode;
   std::string vm;
@@ -375,17 +382,15 @@ struct Violated {
   std::string text;
 };
 
-using Fact =
-    std::variant<ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped,
-                 ProcessContinued, Leads, Appended, Committed, Stored, Synced, StateHash,
-                 RowsReplaced, EventApplied, TaskRow, VmRow, LeaseLasts, GuestsStopped, Executes,
-                 Stops, GuestBegins, ImageOrdered, RoundEnded, ImageVerified, MemoryUsed,
-                 VolumeRecord, OwnershipBegan, HandoverStep, TraceExpected, Sent, Received,
-                 FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
-                 WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation,
-                 Violated, NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded,
-                 SlotsFormed, Told, Votes, CalledCutOff, HandsOver, InitialProperty,
-                 ServiceRestarted, PinnedByLocalFile>;
+using Fact = std::variant<
+    ClusterFormed, DetectionTime, ProcessStarted, ProcessEnded, ProcessStopped, ProcessContinued,
+    Leads, Appended, Committed, Stored, Synced, StateHash, RowsReplaced, EventApplied, TaskRow,
+    VmRow, LeaseLasts, GuestsStopped, Executes, Stops, GuestBegins, ImageOrdered, RoundEnded,
+    ImageVerified, MemoryUsed, VolumeRecord, OwnershipBegan, HandoverStep, TraceExpected, Sent,
+    Received, FaultInjected, FaultHealed, LinkChanged, ClockRate, WriteBegan, WriteAcknowledged,
+    WriteRefused, ReadSaw, Answered, CancelAccepted, DiskReplaced, Held, Expectation, Violated,
+    NodeRow, Complaint, Unheard, CalledSilent, DamagedFrame, FaultsEnded, SlotsFormed, Told, Votes,
+    CalledCutOff, HandsOver, InitialProperty, ServiceRestarted, PinnedByLocalFile, MemoryReceived>;
 
 // Who wants to know everything, in the order of one clock.
 class Sink {

@@ -185,6 +185,14 @@ void describe(Form& form, X& x) {
   form.choice("decision", x.decision, {"continue", "switch", "switch-forced", "fail", "post-copy"});
 }
 
+template <typename Form, Is<MemoryReceived> X>
+void describe(Form& form, X& x) {
+  form.number("node", x.node);
+  form.number("job", x.job);
+  form.number("attempt", x.attempt);
+  form.number("bytes", x.bytes);
+}
+
 template <typename Form, Is<ImageVerified> X>
 void describe(Form& form, X& x) {
   form.number("node", x.node);
@@ -469,9 +477,11 @@ inline constexpr std::string_view kKindNames[] = {"cluster",
                                                   "told",
                                                   "votes",
                                                   "called-cut-off",
-                                                  "hands-over", "initial-property",
+                                                  "hands-over",
+                                                  "initial-property",
                                                   "service-restarted",
-                                                  "pinned-by-local-file"};
+                                                  "pinned-by-local-file",
+                                                  "memory-received"};
 static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

@@ -43,6 +43,7 @@ class Observer {
   // The image that resumed was compared with what the source had.
   virtual void image_verified(NodeId node, const std::string& vm, TaskId job, bool match) = 0;
   virtual void round_ended(history::RoundEnded round) = 0;
+  virtual void memory_received(const history::MemoryReceived& memory) = 0;
 };
 
 }  // namespace failsim::history

@@ -226,7 +226,7 @@ void Reader::read_settings(const YAML::Node& node) {
       settings.read<std::string>(name, profile, [this](const std::string& chosen) {
         scenario_.topology.settings["Profile"] = chosen;
       });
-    } else if (value.value().format() != Format::kDword) {
+    } else if (!is_number(value.value().format())) {
       problems_.add(entry.second, refused(name + " cannot be set when the cluster is created.",
                                           "Set it in a step: do: property set cluster ..."));
     } else {

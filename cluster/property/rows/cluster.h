@@ -191,12 +191,18 @@ constexpr PropertySpec kClusterRows[] = {
                            kOwn)),
     since_level(10, text(kCluster, "MigrationExcludeNetworks", Format::kMultiSz, kRW, kTextLength,
                          "The networks that live migration must not use.", kMigrationNetworksPage)),
-    since_level(
-        13, large(bandwidth_or_any(kCluster, "MigrationLinkSpeed",
-                                   "The speed of each node's link, which its live migrations "
-                                   "share. With 0, a modelled or simulated VM migrates at 1 GiB/s, "
-                                   "and any other VM as fast as the machine can copy it.",
-                                   kOwn, std::int64_t{1} << 40))),
+    since_level(13, large(bandwidth_or_any(
+                        kCluster, "MigrationLinkSpeed",
+                        "The speed of each node's link, which its live migrations "
+                        "share in each direction. With 0, it is 1 GiB/s for modelled and "
+                        "simulated VMs, and any other VM migrates as fast as the machine "
+                        "can copy it.",
+                        kOwn, std::int64_t{1} << 40))),
+    since_level(14, number(kCluster, "MigrationMoveTimeout", kRW, 100, 86'400'000, 10'000, "ms",
+                           "The longest duration of the Move phase, in which the guest is paused. "
+                           "After that, the migration fails and the guest resumes on the source "
+                           "node.",
+                           kOwn)),
     since_level(10, text(kCluster, "MigrationNetworkOrder", Format::kMultiSz, kRW, kTextLength,
                          "The networks that live migration prefers, in order. The other networks "
                          "follow in the order of their `Metric`.",
@@ -204,6 +210,10 @@ constexpr PropertySpec kClusterRows[] = {
     since_level(13, number(kCluster, "MigrationSetupTime", kRW, 0, 600'000, 0, "ms",
                            "The shortest duration of the Setup phase. It stands for the fixed "
                            "costs of a real live migration.",
+                           kOwn)),
+    since_level(14, number(kCluster, "MigrationSetupTimeout", kRW, 100, 86'400'000, 30'000, "ms",
+                           "How much longer than `MigrationSetupTime` the Setup phase may last. "
+                           "After that, the migration fails.",
                            kOwn)),
     number(kCluster, "MinimumNeverPreemptPriority", kRW, 0, 4999, 3000, "rank",
            "A VM is never preempted if the `Priority` of its group is at least this value.",

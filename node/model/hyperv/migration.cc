@@ -6,6 +6,7 @@
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/migration/progress.h"
 #include "cluster/request/form.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/outages.h"
@@ -141,7 +142,8 @@ constexpr Property kMigrationProperties[] = {
      [](const Object& migration) -> Value { return migration.task->job().phase(); }},
     ticking({{.json = "migration_progress", .metric = "progress_percent"},
              kUint32,
-             "Progress of the migration; never decreases.",
+             "The percentage of the VM's memory that has arrived at least once. It never "
+             "decreases, and stays at 99 until the migration has succeeded.",
              [](const Object& migration) -> Value { return migration_progress(migration); }}),
     {{.json = "job_state", .scenario = "job_state"},
      one_of(kJobState),
@@ -387,8 +389,10 @@ Duration migration_elapsed(const Object& migration) {
 std::uint32_t migration_progress(const Object& migration) {
   const auto* transfer = transfer_of(migration);
   if (transfer == nullptr) return migration.task->progress();
+  const bool stores_share = version_in_force(migration.state()) >= ApplyVersion::kWitnesses;
   return std::max(migration.task->progress(),
-                  std::min(transfer->migration_progress(), kProgressAtMove));
+                  std::min(transfer->migration_progress(),
+                           stores_share ? kProgressWithAllMemory : kProgressAtMove));
 }
 
 std::uint32_t migration_progress(const Snapshot& snapshot, const std::string& vm) {

@@ -178,7 +178,7 @@ TEST_F(ConductorStory, ASourceThatDiedIsForTheFailoverToDealWith) {
 }
 
 TEST_F(ConductorStory, APhaseThatTakesTooLongEndsIt) {
-  now += kSetupLimit - 1;
+  now += 30 * kSecond - 1;  // MigrationSetupTimeout
   EXPECT_TRUE(decides_nothing());
   now += 1;
   const pb::Command command = decide();

@@ -99,7 +99,7 @@ TEST_F(LocalReports, APercentMoreOfATransferIsNews) {
     report.attempt = state.task(job)->job().attempt();
     report.status = pb::TRANSFER_STREAMING;
     report.statistics.set_bytes_sent(bytes);
-    report.statistics.set_remaining_bytes(100'000 - bytes);
+    report.percent = static_cast<std::uint32_t>(bytes / 1000);
     work.take(report);
   };
   has_sent(10'500);

@@ -15,6 +15,7 @@ failsim_test(precopy_policy_test
     forecast_test.cc
     post_copy_test.cc
     precopy_policy_test.cc
+    transfer_model_test.cc
     transfer_rate_test.cc
   LIBS cluster
   LABELS unit)

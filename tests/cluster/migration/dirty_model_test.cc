@@ -38,7 +38,8 @@ void expect_found(const DirtyModel& guest) {
     const CourseRound now = course.next_round();
     found = fit({before.duration, round == 1, now.duration, now.sent_bytes, now.dirty_bytes},
                 kMemory, found);
-    expect_near(found.bytes_per_second, guest.bytes_per_second, 15);
+    // How long the first round spent in the working set is itself an estimate.
+    expect_near(found.bytes_per_second, guest.bytes_per_second, round == 1 ? 20 : 15);
     if (guest.bytes_per_second > kLink) {
       expect_near(found.working_set_bytes, guest.working_set_bytes, 15);
     }

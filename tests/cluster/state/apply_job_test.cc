@@ -238,15 +238,14 @@ TEST_F(Request, ACancelOfWhatIsBeingTerminatedChangesNothing) {
 
 TEST_F(Request, ACanceledJobStaysAsFarAsItWasHeardToBe) {
   ASSERT_TRUE(begin_transfer(job));
-  EXPECT_EQ(task(job).progress(), kProgressInTransfer);
+  EXPECT_EQ(task(job).progress(), 0U);
   pb::Command command;
   command.mutable_request()->set_client("test");
   command.mutable_request()->set_sequence(index + 1);
   command.mutable_request()->mutable_cancel_migration()->set_vm("web");
   pb::Command::Observed& observed = *command.add_observed();
   observed.set_job(job);
-  observed.mutable_statistics()->set_bytes_sent(450'000);
-  observed.mutable_statistics()->set_remaining_bytes(550'000);
+  observed.set_percent(44);
   perform(command);
   EXPECT_EQ(job_state(job), JobState::kTerminated);
   EXPECT_EQ(task(job).progress(), 44u);

@@ -13,7 +13,6 @@ failsim_test(hypervisor_test
     kept_pages_test.cc
     migration_failure_test.cc
     migration_test.cc
-    modelled_pages_test.cc
     page_compression_test.cc
     page_copy_test.cc
     page_server_test.cc

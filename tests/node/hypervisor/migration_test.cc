@@ -42,7 +42,7 @@ TEST_F(Migration, TwentyInARowKeepEveryPageAndTheCounter) {
     const std::uint64_t told =
         back.statistics.bytes_sent() + back.statistics.kept_pages() * kPageBytes;
     EXPECT_GE(told, 64 * kMebibyte);
-    EXPECT_GE(back.statistics.rounds(), 2u);
+    EXPECT_GE(back.statistics.rounds(), 1u);
   }
   expect_whole_journal();
   two.await_that([&] { return two.hypervisor().free_memory() == 256 * kMebibyte; });

@@ -77,21 +77,20 @@ TEST_F(Reports, ProgressNeverFallsAlthoughTheGuestDirtiesMore) {
   reports.set_left(1000);
   send(800);
   reports.say_again();
-  EXPECT_EQ(reports.percent(), 72u);
+  EXPECT_EQ(reports.percent(), 80u);
   reports.set_left(1'000'000);
-  send(1000);
+  send(100);
   reports.say_again();
-  EXPECT_EQ(reports.percent(), 72u);
+  EXPECT_EQ(reports.percent(), 90u);
 }
 
-TEST_F(Reports, ProgressIsHundredOnlyWhenAllIsSent) {
+TEST_F(Reports, ProgressIsTheShareOfMemoryHoweverFewBytesItTook) {
   reports.say(pb::TRANSFER_STREAMING);
   reports.set_left(1'000'000);
-  send(1'000'000);
+  link.bytes_sent += 100;  // Zero pages are sent as numbers.
+  reports.take_off(500'000);
   reports.say_again();
-  EXPECT_EQ(reports.percent(), 99u) << "the release is not there yet";
-  reports.all_sent();
-  EXPECT_EQ(reports.percent(), 100u);
+  EXPECT_EQ(told.back().percent, 50u);
 }
 
 TEST_F(Reports, MoreThanWasLeftLeavesNothing) {
@@ -104,7 +103,6 @@ TEST_F(Reports, MoreThanWasLeftLeavesNothing) {
 TEST_F(Reports, ARoundLeavesWhatTheGuestHasDirtied) {
   reports.round_ended(5000);
   reports.round_ended(400);
-  EXPECT_EQ(reports.statistics().rounds(), 2u);
   EXPECT_EQ(reports.statistics().remaining_bytes(), 400u);
 }
 

@@ -41,8 +41,8 @@ Row row_of(Loss loss) {
       return {kF,           kF,      kF,      kF,      kF,      kF,      kF,      kF | kR,      kR, k_,      kR | kCR, kCR};
     case Loss::kDataLink:
       return {kF,           kF,      kF,      kF,      kF,      kF | kC, kC,      kC,           kC, k_,      kC,       kC};
-    case Loss::kDataLinkBack:  // only the greeting goes back
-      return {kF,           kF,      kF | kC, kC,      kC,      kC,      kC,      kC,           kC, k_,      kC,       kC};
+    case Loss::kDataLinkBack:  // The source notices only while it waits for an acknowledgement.
+      return {kF,           kF,      kF | kC, kF | kC, kF | kC, kF | kC, kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kSourceLeader:  // the source is Down as soon as it is silent or has no lease
       return {kR,           kR,      kR,      kR,      kR | kC, kC,      kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kTargetLeader:  // it is given the VM only when it knows of Move, and may be cut off then

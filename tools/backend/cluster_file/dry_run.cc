@@ -8,9 +8,9 @@
 #include "cluster/state/functional_level.h"
 #include "cluster/state/links.h"
 #include "cluster/state/migration_check.h"
-#include "cluster/state/migration_costs.h"
 #include "cluster/state/needs.h"
 #include "cluster/state/networks.h"
+#include "cluster/state/planned_migration.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/votes.h"
 
@@ -26,16 +26,6 @@ constexpr std::size_t kRoundsAGroup = 20;
 // A guest operation takes this long, plus its configured time (cluster/state/vm_transition.h).
 constexpr Duration kStepTakes = 2 * kMillisecond;
 
-// Until the VM's memory has left its node once, if it has the link for itself.
-Duration time_of_migration(const ClusterState& state, const pb::Vm& vm,
-                           std::uint64_t link_bytes_per_second) {
-  constexpr std::uint64_t kLongestMilliseconds = 24 * kHour / kMillisecond;
-  const std::uint64_t rate = smaller_bandwidth(
-      link_bytes_per_second, migration_bandwidth_of(state, *state.node(vm.owner())));
-  const std::uint64_t milliseconds = assigned_memory(vm) * 1000 / rate;
-  return static_cast<Duration>(std::min(milliseconds, kLongestMilliseconds)) * kMillisecond;
-}
-
 pb::Command end_of_step(const pb::Vm& vm) {
   pb::Command command;
   command.mutable_vm_step()->set_vm(vm.name());
@@ -46,7 +36,7 @@ pb::Command end_of_step(const pb::Vm& vm) {
 }
 
 // From Setup to its end: what it has behind it comes too late, and does nothing.
-std::vector<pb::Command> course_of_migration(const pb::Task& task) {
+std::vector<pb::Command> commands_of_migration(const pb::Task& task) {
   const auto of_job = [&task](auto* said) {
     said->set_vm(task.job().vm());
     said->set_job(task.id());
@@ -190,7 +180,7 @@ void DryRun::lose(const std::vector<NodeId>& nodes) {
   now_ += lengths.roles;
   // While the nodes are isolated, everything but their VMs fails over.
   const Duration isolation = lengths.vms - lengths.roles;
-  if (state_.groups_without_vm().empty() && state_.volumes().empty() && work_.empty()) {
+  if (state_.groups_without_vm().empty() && state_.volumes().empty() && !has_work()) {
     now_ += isolation;
   } else if (isolation > 0) {
     for (const NodeId node : nodes) leases_.grant(node, now_, {.vms = isolation});
@@ -259,11 +249,11 @@ void DryRun::include_balancer(bool is_included) {
 }
 
 void DryRun::balance() {
-  const bool has_work =
+  const bool has_overload =
       std::any_of(state_.nodes().begin(), state_.nodes().end(), [this](const auto& one) {
         return is_overloaded(state_, *one.second, state_.memory_in_use(one.first));
       });
-  if (!has_work || !is_balancing(state_, next_balancing_at(state_.policy_time()))) return;
+  if (!has_overload || !is_balancing(state_, next_balancing_at(state_.policy_time()))) return;
   pb::Cluster cluster = state_.cluster();
   cluster.set_is_balancing(true);
   state_.put(std::move(cluster));
@@ -287,19 +277,25 @@ bool DryRun::advance(Time limit, const std::function<bool()>& is_done) {
     }
     // A leader reviews the waiting groups with every heartbeat. Here it is enough when all is
     // quiet.
-    if (work_.empty() && !std::exchange(is_reviewed, true)) {
+    if (!has_work() && !std::exchange(is_reviewed, true)) {
       scheduler_.review();
       continue;
     }
     const Time work_ends =
         std::min(decided.next_transition, work_.empty() ? kNever : work_.begin()->first);
-    const bool is_quiet = work_ends == kNever && decided.next_look > worked_at + kLooksAhead;
+    const bool is_quiet =
+        work_ends == kNever && migrations_.empty() && decided.next_look > worked_at + kLooksAhead;
     if (is_done ? is_done() : is_quiet) return true;
     const Time next = std::min(work_ends, decided.next_look);
-    if (next > limit) return false;
-    now_ = std::max(now_, next);
-    if (now_ < work_ends) continue;
-    end_work();
+    if (const auto ended = migrations_.run_until(std::min(next, limit))) {
+      now_ = std::max(now_, ended->at);
+      end_migration(*ended);
+    } else {
+      if (next > limit) return false;
+      now_ = std::max(now_, next);
+      if (now_ < work_ends) continue;
+      end_steps();
+    }
     worked_at = now_;
     is_reviewed = false;
   }
@@ -314,6 +310,7 @@ void DryRun::forget_past() {
   state_.trim_replies(0);
   state_.take_changes();
   traces_.clear();
+  long_pauses_.clear();
 }
 
 Applied DryRun::perform(pb::Command command) {
@@ -327,6 +324,11 @@ Applied DryRun::perform(pb::Command command) {
     const pb::Vm* vm = state_.vm(name);
     if (vm != nullptr && vm->disconnected_ns() != 0) note(name);
   }
+  std::erase_if(carried_, [this](TaskId job) {
+    const bool has_ended = !state_.jobs_in_flight().contains(job);
+    if (has_ended) migrations_.remove(job);
+    return has_ended;
+  });
   if (applied.nodes || applied.volumes) turns_.volumes_changed(state_);
   scheduler_.applied(state_, applied);
   return applied;
@@ -345,28 +347,45 @@ void DryRun::note(const std::string& name) {
 
 void DryRun::begin_work(const pb::Vm& vm) {
   if (vm.has_operation() && !vm.operation().has_wait() && stepping_.insert(vm.name()).second) {
-    work_.emplace(now_ + kStepTakes, Work{vm.name(), {end_of_step(vm)}});
+    work_.emplace(now_ + kStepTakes, end_of_step(vm));
   }
   const pb::Task* job = state_.job_of(vm);
   if (job == nullptr || !carried_.insert(job->id()).second) return;
-  Time& free_at = link_free_at_[vm.owner()];
-  free_at = std::max(free_at, now_ + migration_setup_time(state_)) +
-            time_of_migration(state_, vm, link_bytes_per_second_);
-  work_.emplace(free_at, Work{vm.name(), course_of_migration(*job), job->id()});
+  MigrationPlan plan = migration_plan(state_, vm, job->job().target(), job->job().parameters(), 0);
+  plan.link.link = smaller_bandwidth(plan.link.link, link_bytes_per_second_);
+  // A migration whose owner has changed already has nothing left to send.
+  if (vm.owner() == plan.target) plan = {DirtyHabit(), 0, plan.link};
+  migrations_.add(job->id(), plan, now_);
 }
 
-void DryRun::end_work() {
+void DryRun::end_steps() {
   while (!work_.empty() && work_.begin()->first <= now_) {
-    Work work = std::move(work_.extract(work_.begin()).mapped());
-    stepping_.erase(work.vm);
+    pb::Command step = std::move(work_.extract(work_.begin()).mapped());
+    const std::string name = step.vm_step().vm();
+    stepping_.erase(name);
     // A step that takes its time is ended by its turn.
-    const pb::Vm* vm = state_.vm(work.vm);
-    if (work.commands.front().has_vm_step() && vm != nullptr && vm->operation().has_wait())
-      continue;
-    if (work.migration != 0 && abort_if_failed(work.migration)) continue;
-    for (pb::Command& command : work.commands) perform(std::move(command));
-    note(work.vm);  // it may have come to another step meanwhile
+    const pb::Vm* vm = state_.vm(name);
+    if (vm != nullptr && vm->operation().has_wait()) continue;
+    perform(std::move(step));
+    note(name);  // it may have come to another step meanwhile
   }
+}
+
+void DryRun::end_migration(const MigrationTimeline::Ended& ended) {
+  if (!state_.jobs_in_flight().contains(ended.job) || abort_if_failed(ended.job)) return;
+  const pb::Task task = *state_.task(ended.job);
+  const std::string& vm = task.job().vm();
+  const MigrationForecast& forecast = ended.forecast;
+  if (forecast.downtime > 0 &&
+      (forecast.ends_with == PrecopyDecision::kSwitchForced || !forecast.succeeds())) {
+    long_pauses_.push_back({vm, ended.at, forecast});
+  }
+  if (forecast.succeeds()) {
+    for (pb::Command& command : commands_of_migration(task)) perform(std::move(command));
+  } else {
+    abort(task, "The migration of VM '" + vm + "' fails: " + forecast.failure + ".");
+  }
+  note(vm);
 }
 
 bool DryRun::abort_if_failed(TaskId migration) {
@@ -374,10 +393,15 @@ bool DryRun::abort_if_failed(TaskId migration) {
   const pb::Task& task = *state_.task(migration);
   const std::string failure = migration_failure(state_, task.job());
   if (failure.empty()) return false;
-  pb::Command command = abort_without_owner(*state_.vm(task.job().vm()), task, state_.names());
-  command.mutable_abort_migration()->set_message(failure);
-  perform(std::move(command));
+  abort(task, failure);
   return true;
+}
+
+void DryRun::abort(const pb::Task& migration, const std::string& message) {
+  pb::Command command =
+      abort_without_owner(*state_.vm(migration.job().vm()), migration, state_.names());
+  command.mutable_abort_migration()->set_message(message);
+  perform(std::move(command));
 }
 
 void DryRun::change_seats() {

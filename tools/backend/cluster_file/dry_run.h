@@ -20,6 +20,7 @@
 #include "cluster/leader/resource_watch.h"
 #include "cluster/leader/scheduler.h"
 #include "cluster/leader/transition_watch.h"
+#include "cluster/migration/migration_timeline.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim::whatif {
@@ -47,6 +48,13 @@ class DryRun {
     Time runs_since = kNever;
   };
 
+  // A live migration has paused its guest beyond the downtime limit, or in vain.
+  struct LongPause {
+    std::string vm;
+    Time end = 0;
+    MigrationForecast migration;
+  };
+
   // Nodes that have not joined do so.
   explicit DryRun(ClusterState state,
                   std::uint64_t link_bytes_per_second = kUsualLinkBytesPerSecond);
@@ -59,6 +67,7 @@ class DryRun {
   Time now() const { return now_; }
   // Of the groups that were touched since forget_past().
   const std::map<std::string, Trace>& traces() const { return traces_; }
+  const std::vector<LongPause>& long_pauses() const { return long_pauses_; }
 
   // As a client does. Nothing if it is accepted.
   std::optional<Error> ask(const pb::Request& request);
@@ -83,25 +92,21 @@ class DryRun {
   void include_balancer(bool is_included);
   // Runs the next round of VM load balancing now, if the cluster is going to have one.
   void balance();
-  // Events, answers and ended tasks, which make a copy slow; and the traces.
+  // Events, answers and ended tasks, which make a copy slow; and the traces and long pauses.
   void forget_past();
 
  private:
-  // What a host will have done, and the commands that say so.
-  struct Work {
-    std::string vm;
-    std::vector<pb::Command> commands;
-    TaskId migration = 0;
-  };
-
   void become_leader();
   // Performs everything that is due up to `limit`. Without `is_done`, it stops when all is quiet.
   bool advance(Time limit, const std::function<bool()>& is_done);
   Applied perform(pb::Command command);
   void note(const std::string& name);
   void begin_work(const pb::Vm& vm);
-  void end_work();
+  bool has_work() const { return !work_.empty() || !migrations_.empty(); }
+  void end_steps();
+  void end_migration(const MigrationTimeline::Ended& ended);
   bool abort_if_failed(TaskId migration);
+  void abort(const pb::Task& migration, const std::string& message);
   void change_seats();
   // Whether that has changed anything; and when the next look may.
   struct Decided {
@@ -120,11 +125,12 @@ class DryRun {
   LeaseGrantor leases_;  // Leases are in force only during lose().
   ResourceWatch resources_;
   TransitionWatch turns_;
-  std::multimap<Time, Work> work_;
-  std::set<std::string> stepping_;       // VMs whose step is among that work
-  std::set<TaskId> carried_;             // migrations that are, or were
-  std::map<NodeId, Time> link_free_at_;  // migrations from a node share its link
+  std::multimap<Time, pb::Command> work_;  // the steps of VM operations, by their ends
+  std::set<std::string> stepping_;         // VMs whose step is among that work
+  MigrationTimeline migrations_;
+  std::set<TaskId> carried_;  // jobs in flight that were added to the timeline
   std::map<std::string, Trace> traces_;
+  std::vector<LongPause> long_pauses_;
 };
 
 }  // namespace failsim::whatif

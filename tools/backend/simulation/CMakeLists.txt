@@ -2,6 +2,7 @@
 add_library(sim STATIC
   client.cc
   dependency_audit.cc
+  dirty_pages.cc
   disk.cc
   failpoints.cc
   fault_actions.cc
@@ -15,6 +16,7 @@ add_library(sim STATIC
   postponed.cc
   process.cc
   restart_audit.cc
+  sender.cc
   shared_volume.cc
   simulated_power.cc
   trace.cc

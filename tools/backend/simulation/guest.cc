@@ -34,7 +34,7 @@ void Guest::execute(Duration elapsed) {
   for (Duration rest = elapsed; rest > 0; rest -= kSecond) {
     model_.execute(std::min(rest, kSecond), std::numeric_limits<std::uint64_t>::max(),
                    [this](std::uint64_t page, std::uint32_t) {
-                     if (dirty_pages_) dirty_pages_->set(page);
+                     if (dirty_pages_) dirty_pages_->written(page);
                    });
   }
 }
@@ -47,7 +47,7 @@ std::optional<std::uint64_t> Guest::execute(
   }
   return model_.execute_until(elapsed, std::numeric_limits<std::uint64_t>::max(), is_here,
                               [this](std::uint64_t page, std::uint32_t) {
-                                if (dirty_pages_) dirty_pages_->set(page);
+                                if (dirty_pages_) dirty_pages_->written(page);
                               });
 }
 
@@ -71,13 +71,14 @@ std::optional<DirtyHabit> Guest::measured_habit() const {
   return DirtyHabit::watched({std::move(samples), bytes, config_.memory_bytes()});
 }
 
-void Guest::track_dirty() {
+void Guest::track_dirty(std::uint64_t grown_bytes) {
   if (config_.modelled()) {
-    dirty_pieces_ = modelled_memory(config_);
-    return;
+    dirty_pieces_ = modelled_memory(config_, grown_bytes);
+  } else {
+    dirty_pages_ = std::make_unique<DirtyPages>(config_, grown_bytes, mistakes_);
+    const std::uint64_t pages = working_set_pages_of(config_);
+    dirty_pages_->written((device().next_sequential_page + pages - 1) % pages);
   }
-  dirty_pages_ = std::make_unique<DirtyBitmap>(model_.pages(), mistakes_);
-  dirty_pages_->set_all();
 }
 
 void Guest::stop_tracking() {
@@ -85,9 +86,18 @@ void Guest::stop_tracking() {
   dirty_pieces_.reset();
 }
 
-std::uint64_t Guest::dirty_bytes() const {
-  if (dirty_pages_) return dirty_pages_->count() * kPageBytes;
-  return dirty_pieces_ ? dirty_pieces_->dirty_bytes() : 0;
+DirtyMemory* Guest::dirty_memory() {
+  if (dirty_pieces_) return &*dirty_pieces_;
+  return dirty_pages_.get();
+}
+
+PageCounts Guest::collect_taken_pages() {
+  PageCounts counts;
+  if (!dirty_pages_) return counts;
+  const std::vector<std::uint64_t> pages = dirty_pages_->collect_taken();
+  counts.reserve(pages.size());
+  for (const std::uint64_t page : pages) counts.emplace_back(page, device().write_counts[page]);
+  return counts;
 }
 
 }  // namespace failsim::sim

@@ -6,15 +6,20 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "cluster/base/mistakes.h"
 #include "cluster/base/time.h"
 #include "cluster/migration/dirty_pieces.h"
-#include "cluster/migration/precopy.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/vm/guest_model.h"
+#include "tools/backend/simulation/dirty_pages.h"
 
 namespace failsim::sim {
+
+// Pages and the counts they had when they were sent.
+using PageCounts = std::vector<std::pair<std::uint64_t, std::uint32_t>>;
 
 class Guest {
  public:
@@ -38,19 +43,19 @@ class Guest {
   std::optional<DirtyHabit> measured_habit() const;
 
   // From now on written pages are remembered; all of them are at first.
-  void track_dirty();
+  void track_dirty(std::uint64_t grown_bytes);
   void stop_tracking();
-  // Null unless tracking and not modelled.
-  DirtyBitmap* dirty_pages() { return dirty_pages_.get(); }
-  // Null unless tracking and modelled.
-  DirtyPieces* dirty_pieces() { return dirty_pieces_ ? &*dirty_pieces_ : nullptr; }
-  std::uint64_t dirty_bytes() const;
+  // Returns null unless writes are tracked.
+  DirtyMemory* dirty_memory();
+  // Returns the pages that were taken from dirty_memory() since the last call. A modelled VM has
+  // none.
+  PageCounts collect_taken_pages();
 
  private:
   pb::VmConfig config_;
   Mistakes mistakes_;
   GuestModel model_;
-  std::unique_ptr<DirtyBitmap> dirty_pages_;
+  std::unique_ptr<DirtyPages> dirty_pages_;
   std::optional<DirtyPieces> dirty_pieces_;
 };
 

@@ -5,6 +5,7 @@
 
 #include "cluster/migration/told_habit.h"
 #include "tools/backend/simulation/guest_runner.h"
+#include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
 
 namespace failsim::sim {
@@ -180,9 +181,14 @@ void Host::later(Duration delay, std::function<void()> action) {
   });
 }
 
-bool Host::hits_breakpoint(const TransferOrder& order, const fault::Breakpoint& here) {
+bool Host::reaches_breakpoint(const TransferOrder& order, const fault::Breakpoint& here) const {
   const auto armed = world_.breakpoints.find(order.vm_id);
-  if (armed == world_.breakpoints.end() || !armed->second.at.is_reached_at(here)) return false;
+  return armed != world_.breakpoints.end() && armed->second.at.is_reached_at(here);
+}
+
+bool Host::hits_breakpoint(const TransferOrder& order, const fault::Breakpoint& here) {
+  if (!reaches_breakpoint(order, here)) return false;
+  const auto armed = world_.breakpoints.find(order.vm_id);
   const bool is_source = order.role == TransferRole::kSource;
   world_.queue.after(0, std::bind_front(armed->second.strike, is_source ? self_ : order.peer,
                                         is_source ? order.peer : self_));

@@ -140,6 +140,7 @@ class Host : public std::enable_shared_from_this<Host> {
   bool has_breakpoint(const TransferOrder& order) const {
     return world_.breakpoints.contains(order.vm_id);
   }
+  bool reaches_breakpoint(const TransferOrder& order, const fault::Breakpoint& here) const;
   // Returns true if the transfer has reached its breakpoint. The fault then strikes as the next
   // event, and the transfer must continue with later().
   bool hits_breakpoint(const TransferOrder& order, const fault::Breakpoint& here);

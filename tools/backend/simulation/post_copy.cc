@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/migration/precopy.h"
+#include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
 #include "tools/backend/simulation/wire.h"
 
@@ -10,7 +11,7 @@ namespace failsim::sim {
 namespace {
 
 constexpr std::uint64_t kFollowingPages = 16;  // a page that is wanted waits for one chunk at most
-constexpr std::uint64_t kFollowingSlicesPerSecond = 4;
+constexpr std::uint64_t kFollowingPartsPerSecond = kSecond / kPartTime;
 constexpr std::uint64_t kQuestionBytes = 64;
 constexpr Duration kReconnectEvery = 100 * kMillisecond;
 
@@ -82,7 +83,7 @@ void PageServer::send_next() {
   if (wanted_.empty() && missing_.empty()) return;
   const PageCounts pages = next_pages();
   std::uint64_t modelled = 0;
-  if (pages.empty()) modelled = std::min(missing_.bytes, rate_() / kFollowingSlicesPerSecond + 1);
+  if (pages.empty()) modelled = std::min(missing_.bytes, rate_() / kFollowingPartsPerSecond);
   missing_.bytes -= modelled;
   const std::uint64_t bytes = pages.size() * kPageBytes + modelled;
   bytes_sent_ += bytes;
@@ -168,9 +169,9 @@ bool FollowingPages::take(std::uint64_t page) {
 }
 
 void FollowingPages::take_modelled(std::uint64_t bytes) {
-  const std::uint64_t taken = std::min(bytes, missing_.bytes);
-  missing_.bytes -= taken;
-  followed_ += taken / kPageBytes;
+  const std::uint64_t pages_before = missing_.bytes / kPageBytes;
+  missing_.bytes -= std::min(bytes, missing_.bytes);
+  followed_ += pages_before - missing_.bytes / kPageBytes;
 }
 
 Duration FollowingPages::stalled() const {

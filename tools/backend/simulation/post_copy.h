@@ -17,12 +17,10 @@
 
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
+#include "tools/backend/simulation/guest.h"
 #include "tools/backend/simulation/host.h"
 
 namespace failsim::sim {
-
-// Pages and the counts they had when they were sent.
-using PageCounts = std::vector<std::pair<std::uint64_t, std::uint32_t>>;
 
 // What the target lacks.
 struct Missing {

@@ -47,7 +47,7 @@ pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
     property.set_value(encode_value(value).take());
   };
   for (const auto& [name, number] : config.properties) add(name, Value::dword(number));
-  for (const auto& [name, text] : config.text_properties) add(name, Value::sz(text));
+  for (const auto& [name, value] : config.typed_properties) add(name, value);
   add_names(bootstrap, config.names);
   return bootstrap;
 }

@@ -50,7 +50,7 @@ struct WorldConfig {
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
   std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},
                                                                    {"SameSubnetThreshold", 3}};
-  std::vector<std::pair<std::string, std::string>> text_properties;  // such as Profile
+  std::vector<std::pair<std::string, Value>> typed_properties;  // of any format
   LinkQuality link;
   DiskQuality disk;
   HostQuality host;

@@ -114,6 +114,10 @@ inline constexpr Rule kRules[] = {
      "A migration that does not succeed reports a restart if its guest was lost before the end and "
      "has booted again. It reports no restart of a guest that is still running",
      "This invariant is checked only in the simulation"},
+    {"S41",
+     "The bytes that a live migration records as sent, in total and for each round, are bytes that "
+     "its target has received. A successful migration lists its last round",
+     "This invariant is checked only in the simulation"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

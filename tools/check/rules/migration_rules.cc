@@ -70,6 +70,7 @@ void MigrationRules::slots_changed(const pb::EventRecord& event) {
 void MigrationRules::take(const TaskRow& fact) {
   const pb::Task& task = *fact.task;
   slots_.row(task, standing_.findings);
+  sent_.row(task, standing_.findings);
   jobs_.task_row(fact.node, task, standing_.findings);
   migration_ends_.ended(fact.node, task);
   if (!task.complete() || !task.has_job()) return;
@@ -93,6 +94,7 @@ void MigrationRules::take(const VmRow& fact) {
 }
 
 void MigrationRules::take(const RoundEnded& fact) {
+  sent_.round_ended(fact.job, fact.attempt, fact.round);
   if (fact.is_decided) return;
   rounds_.ended(
       {fact.vm, fact.job, fact.round, fact.max_rounds, fact.decision == PrecopyDecision::kContinue,

@@ -1,4 +1,4 @@
-// S3, S4, S5, S6, S13, S20, L9, slots: who owns a VM, its migrations and their jobs.
+// S3, S4, S5, S6, S13, S20, S41, L9, slots: who owns a VM, its migrations and their jobs.
 #pragma once
 
 #include <set>
@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tools/check/invariants/invariants.h"
+#include "tools/check/invariants/sent_bytes.h"
 #include "tools/check/invariants/slot.h"
 #include "tools/check/rules/standing.h"
 
@@ -23,6 +24,7 @@ class MigrationRules {
   void take(const VmRow& fact);
   void take(const CancelAccepted& fact) { cancels_.accepted(fact.job, standing_.findings); }
   void take(const RoundEnded& fact);
+  void take(const MemoryReceived& fact) { sent_.received(fact.job, fact.attempt, fact.bytes); }
   void take(const SlotsFormed& fact) { slots_.limit(fact.most); }
 
  private:
@@ -37,6 +39,7 @@ class MigrationRules {
   invariants::MigrationEdges migration_edges_;
   invariants::MigrationEnds migration_ends_;
   invariants::Rounds rounds_;
+  invariants::SentBytes sent_;
   invariants::Jobs jobs_;
   invariants::Cancels cancels_;
   invariants::Slots slots_;

@@ -5,6 +5,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
+#include "cluster/request/words.h"
 #include "node/model/classes.h"
 #include "tools/backend/client/migration_control.h"
 #include "tools/backend/client/request_call.h"
@@ -36,8 +37,15 @@ std::string forecast_sentence(const json::object& told) {
       text_in(told, "vm") + " from " + text_in(told, "from") + " to " + text_in(told, "to");
   const std::string reason = text_in(told, "not_converging");
   if (!flag_in(told, "succeeds")) {
+    const std::uint64_t downtime = number_in(told, "downtime_ms");
+    const std::string failure = text_in(told, "failure");  // An older node gives only the reason.
     return "The migration of " + route + " would be aborted after " +
-           show_duration_ms(number_in(told, "total_ms")) + ": " + reason + ".";
+           show_duration_ms(number_in(told, "total_ms")) +
+           (downtime == 0 ? "" : ", with the guest paused for " + show_duration_ms(downtime)) +
+           ": " + (failure.empty() ? reason : failure) + "." +
+           (failure.empty() || reason.empty() || reason == failure
+                ? ""
+                : " It would not converge: " + reason + ".");
   }
   return "The migration of " + route + " would take " +
          show_duration_ms(number_in(told, "total_ms")) + " and " +
@@ -66,6 +74,27 @@ std::string forecast_assumptions(const json::object& forecast) {
          (flag_in(forecast, "is_watched") ? " (measured)." : " (as configured; not measured yet).");
 }
 
+// Returns the sentences on how far the forecast can be trusted.
+std::vector<std::string> forecast_caveats(const json::object& forecast) {
+  const auto listed = [&forecast](std::string_view key) {
+    std::vector<std::string_view> items;
+    for (const json::value& item : array_in(forecast, key)) items.push_back(item.as_string());
+    return items.empty() ? "" : list_of(items);
+  };
+  std::vector<std::string> caveats;
+  if (const std::uint64_t others = number_in(forecast, "other_migrations"); others != 0) {
+    caveats.push_back("It includes " + counted(others, "other migration") + " under way.");
+  }
+  if (const std::string limits = listed("close_limits"); !limits.empty()) {
+    caveats.push_back("The migration is close to a limit (" + limits +
+                      "), so it may take another course.");
+  }
+  if (const std::string omitted = listed("not_modelled"); !omitted.empty()) {
+    caveats.push_back("Not modelled: " + omitted + ".");
+  }
+  return caveats;
+}
+
 int dry_run(Context& context, const std::string& vm, const json::object& body) {
   const json::value told = context.client().write(
       "POST", "/v1/vms/" + percent_encoded(vm) + "/forecast-migration", body);
@@ -75,6 +104,7 @@ int dry_run(Context& context, const std::string& vm, const json::object& body) {
     const json::object& forecast = told.get_object();
     context.output().line(forecast_sentence(forecast));
     context.output().line(forecast_assumptions(forecast));
+    for (const std::string& caveat : forecast_caveats(forecast)) context.output().line(caveat);
   }
   return 0;
 }

@@ -157,8 +157,12 @@ the limit `MaximumParallelMigrations`.
 
 A forecast has the fields `vm, from, to, converges, succeeds, post_copy, rounds, bytes_sent, total_ms,
 downtime_ms, dirty_bytes_per_second, working_set_bytes, sent_bytes_per_second, throttle_percent, is_watched,
-not_converging, link_basis, memory_bytes, setup_ms`. `post_copy` is true if the guest would resume on the target node before all its pages have
-arrived.
+not_converging, link_basis, memory_bytes, setup_ms, failure, setup_timeout_ms, move_timeout_ms, other_migrations,
+close_limits, not_modelled`. `post_copy` is true if the guest would resume on the target node before all its pages have
+arrived. `failure` says why the migration would fail. A migration that fails in Move has a `downtime_ms`, too.
+
+The forecast shares the links with the `other_migrations` of the two nodes. `close_limits` names each limit for which a
+change of 5 % gives another outcome, number of rounds or throttle. `not_modelled` lists what the forecast leaves out.
 
 If `is_watched` is true, the forecast uses the guest behavior that the owner node has measured. If
 `is_watched` is false, the forecast uses the VM's configuration. `memory_bytes` is the memory that the first round

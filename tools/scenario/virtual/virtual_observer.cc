@@ -1,7 +1,7 @@
 #include "tools/scenario/virtual/virtual_observer.h"
 
 #include "cluster/migration/progress.h"
-#include "tools/backend/simulation/transfer.h"
+#include "tools/backend/simulation/sender.h"
 
 namespace failsim::scenario {
 namespace {
@@ -33,14 +33,9 @@ model::LiveReports transfers_in(sim::World& world, const ClusterState& state) {
     const sim::Sender* const sender =
         source->host().sender(guest, task->id(), task->job().attempt());
     if (sender == nullptr) continue;
-    const TransferReport report = sender->shown();
     pb::PeerMessage::LiveReply& reply = live[name].emplace();
-    reply.set_has_transfer(true);
     reply.set_executing(source->host().is_executing(guest));
-    *reply.mutable_statistics() = report.statistics;
-    reply.set_bytes_remaining(report.statistics.remaining_bytes());
-    reply.set_migration_progress(percent_sent(sender->bytes_sent(), reply.bytes_remaining()));
-    reply.mutable_rounds()->Add(report.rounds.begin(), report.rounds.end());
+    sender->describe(reply);
   }
   return live;
 }

@@ -28,13 +28,8 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.node_memory_bytes = topology.node_memory_bytes;
   config.properties.clear();
   for (const auto& [name, text] : creation_properties(topology)) {
-    const PropertySpec* spec = find(ObjectKind::kCluster, name);
-    const Value value = parse(*spec, text).take();
-    if (spec->format == Format::kSz) {
-      config.text_properties.emplace_back(name, value.text());
-    } else {
-      config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
-    }
+    config.typed_properties.emplace_back(name,
+                                         parse(*find(ObjectKind::kCluster, name), text).take());
   }
   config.link.delay_min = topology.link_delay_min;
   config.link.delay_max = topology.link_delay_max;

@@ -9,12 +9,14 @@ failsim_test(sim_test
     crowd_test.cc
     failover_test.cc
     failpoint_test.cc
+    forecast_witness_test.cc
     heartbeat_settings_test.cc
     idle_test.cc
     injector_test.cc
     lifecycle_test.cc
     apply_cache_test.cc
     migration_failure_test.cc
+    migration_link_test.cc
     migration_test.cc
     network_test.cc
     pace_test.cc

@@ -7,6 +7,7 @@
 #include "tests/tools/backend/simulation/story.h"
 #include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/host.h"
+#include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
 
 namespace failsim::sim {

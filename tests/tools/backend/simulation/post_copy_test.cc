@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/tools/backend/simulation/story.h"
+#include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
 
 namespace failsim::sim {

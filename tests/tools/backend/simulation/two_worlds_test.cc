@@ -113,9 +113,8 @@ class SlowClock {
   SlowClock& operator=(const SlowClock&) = delete;
 };
 
-// The guest begins to write when its migration connects. What one that writes in order dirties
-// depends on where it is when the first round begins: a modelled one is at its first page, and how
-// far this one would have come while the target was prepared depends on the machine.
+// A sequential guest begins to write when its migration connects. Until it has covered its working
+// set, what it dirties depends on how far it has come, and so on the machine.
 class WriterOnceConnected final : public node::SoundWorld {
  public:
   std::unique_ptr<node::DataFaults> connection_to(NodeId) override {
@@ -134,7 +133,8 @@ Course on_processes(const Case& drawn) {
   const SlowClock slow;
   WriterOnceConnected writer;
   node::VolumeInMemory volume;
-  node::TestNode one(volume, 1, 64 * kMebibyte, nullptr, &writer);
+  node::TestNode one(volume, 1, 64 * kMebibyte, nullptr,
+                     drawn.pattern == pb::PATTERN_SEQUENTIAL ? &writer : nullptr);
   node::TestNode two(volume, 2, 64 * kMebibyte);
   one.lease(3600 * kSecond);
   two.lease(3600 * kSecond);
@@ -143,6 +143,8 @@ Course on_processes(const Case& drawn) {
   vm.parameters = parameters_of(drawn);
   one.order(vm.want(pb::GUEST_RUNNING));
   one.await(pb::CONDITION_RUNNING);
+  // The source finds the working set by the pages that the guest has written.
+  one.await_that([&] { return one.hypervisor().live(vm.name).counter() > 3; });
   TransferReport converged;
   const TransferReport checked = node::migrate(one, 1, two, 2, vm, &converged);
   EXPECT_EQ(checked.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << checked.error;

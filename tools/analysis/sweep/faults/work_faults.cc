@@ -59,7 +59,8 @@ class HinderedWork : public ActiveFault {
   }
 
  protected:
-  // A simulated transfer waits for a held link. A real one would time out, so it is throttled.
+  // A simulated transfer waits for a held link before it begins. A real one would time out, so it
+  // is throttled.
   bool hold_migrations() {
     constexpr std::uint64_t kLowestBandwidth = 65536;
     if (!context_.clock.is_virtual())
