@@ -1,5 +1,5 @@
 failsim: 1
-seed: 177739675801082
+seed: 27
 nodes: 3
 settings: {DynamicQuorum: 0, Profile: 2019, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 vms:
