@@ -4,6 +4,7 @@
 #include <set>
 
 #include "cluster/base/unicode.h"
+#include "cluster/request/typed.h"
 #include "cluster/request/words.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/storage_spaces.h"
@@ -11,6 +12,7 @@
 #include "tools/analysis/whatif/html.h"
 #include "tools/analysis/whatif/phrases.h"
 #include "tools/backend/cluster_file/dry_run.h"
+#include "tools/check/wording.h"
 
 namespace failsim::whatif {
 namespace {
@@ -38,8 +40,27 @@ Assumption assumed_witness(const ClusterState& state) {
 Assumption assumed_link(const ClusterState& state, std::uint64_t link_bytes_per_second) {
   const std::uint64_t rate = smaller_bandwidth(link_bytes_per_second, migration_link_speed(state));
   return {"link_bytes_per_second", rate,
-          "Live migrations copy each VM's memory once, over a link of " + show_rate(rate) +
-              " out of each node (--bandwidth)."};
+          "The live migrations into and out of each node share a link of " + show_rate(rate) +
+              " (--bandwidth). Compression is not modelled."};
+}
+
+Assumption assumed_dirty_rate(const ClusterState& state) {
+  const request::Form& form = *request::find_form("vm create");
+  const pb::VmConfig usual =
+      request::request_of(form, {form.verb(), {"vm"}, {}}, {}).take().create_vm().config();
+  const auto assumed = std::ranges::count_if(state.vms(), [&usual](const auto& vm) {
+    return vm.second->config().dirty_bytes_per_second() == usual.dirty_bytes_per_second();
+  });
+  if (assumed == 0) {
+    return {"vms_with_default_dirty_rate", 0,
+            "Each guest writes to its memory at its own dirty-rate."};
+  }
+  return {"vms_with_default_dirty_rate", assumed,
+          "Without a dirty-rate and a working-set, a guest writes " +
+              show_rate(usual.dirty_bytes_per_second()) + " within " +
+              show_size(usual.working_set_bytes()) + " of its memory. That rate applies to " +
+              history::counted(static_cast<std::size_t>(assumed), "VM") +
+              ". A busier guest takes longer to migrate, or does not converge."};
 }
 
 Assumption assumed_boot_time(const ClusterState& state) {
@@ -109,6 +130,7 @@ std::vector<Assumption> assumptions_about(const ClusterState& state,
        "A lost node has lost power, and its VMs fail over after " + about(state.lease_length()) +
            ". Windows may choose other nodes for them."},
       assumed_link(state, link_bytes_per_second),
+      assumed_dirty_rate(state),
       assumed_boot_time(state),
       assumed_storage_speed(state),
       assumed_reserve(state)};

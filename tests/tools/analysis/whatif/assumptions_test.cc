@@ -25,7 +25,7 @@ TEST(Assumptions, FollowTheFileAndTheOptions) {
   EXPECT_EQ(usual.at("witness").at("value"), "none");
   EXPECT_EQ(usual.at("longest_boot_ms").at("value"), 60'000);
   EXPECT_EQ(usual.at("link_bytes_per_second").at("value"), 2 * kGibibyte);
-  EXPECT_EQ(plain.as_it_is.outcomes.at(0).recovery, 4 * kSecond);
+  EXPECT_EQ(plain.as_it_is.outcomes.at(0).recovery / kMillisecond, 4020);
 
   const Answer other = answer_for(text, {.lose = {"A"},
                                          .link_bytes_per_second = 4 * kGibibyte,

@@ -15,10 +15,15 @@ namespace {
 constexpr const char* kNightVms = R"(profile: 2022
 witness: share
 vms:
-  a: {owner: A, memory: 4GiB}
-  b: {owner: B, memory: 4GiB}
-  c: {owner: C, memory: 4GiB}
+  a: {owner: A, memory: 4GiB, dirty-rate: 0B/s}
+  b: {owner: B, memory: 4GiB, dirty-rate: 0B/s}
+  c: {owner: C, memory: 4GiB, dirty-rate: 0B/s}
 )";
+
+// Returns the milliseconds that the migration of an idle VM takes if its memory needs `seconds`.
+constexpr std::int64_t migration_of(std::int64_t seconds) {
+  return (kCoordinationTime + seconds * kSecond + kHandoverTime) / kMillisecond;
+}
 
 NightAnswer night_for(const std::string& text, Question question = {}) {
   const ClusterFile file = cluster_of(text);
@@ -43,12 +48,42 @@ std::string first_exposures(const Night& night) {
 TEST(PatchNight, TakesTheMigrationsAndTheReboots) {
   const NightAnswer answer = night_for(three_nodes(kNightVms));
   EXPECT_TRUE(answer.has_passed());
-  EXPECT_EQ(answer.night.total, kSecond * 3 * (4 + 180 + 4));
+  EXPECT_EQ(answer.night.total / kMillisecond, 3 * (2 * migration_of(4) + 180'000));
   EXPECT_EQ(answer.night.live_migrations, 6U);
   EXPECT_TRUE(answer.night.interruptions.empty());
   EXPECT_TRUE(answer.night.displaced.empty());
   const Question slow{.link_bytes_per_second = kGibibyte / 4, .reboot_time = 600 * kSecond};
-  EXPECT_EQ(night_for(three_nodes(kNightVms), slow).night.total, kSecond * 3 * (16 + 600 + 16));
+  EXPECT_EQ(night_for(three_nodes(kNightVms), slow).night.total / kMillisecond,
+            3 * (2 * migration_of(16) + 600'000));
+}
+
+TEST(PatchNight, ListsAVmThatDoesNotConvergeWithItsPause) {
+  const std::string busy = replaced(kNightVms, "A, memory: 4GiB, dirty-rate: 0B/s",
+                                    "A, memory: 4GiB, dirty-rate: 64GiB/s, working-set: 2GiB");
+  const NightAnswer answer = night_for(three_nodes(busy));
+  EXPECT_TRUE(answer.has_passed());
+  ASSERT_EQ(answer.night.interruptions.size(), 2U) << "It is drained, and it fails back.";
+  const Interruption& first = answer.night.interruptions.front();
+  EXPECT_EQ(first.group + " " + first.rule, "a not converging");
+  EXPECT_EQ(about(first.end.value() - first.start), "2 s");
+
+  const Night slow = night_for(three_nodes(busy), {.link_bytes_per_second = kGibibyte / 8}).night;
+  EXPECT_EQ(slow.failure.value().cause, "drain");
+  EXPECT_EQ(slow.interruptions.at(0).reason,
+            "its live migration pauses it for 10 s and then fails, because it exceeds "
+            "MigrationMoveTimeout in Move, where the last pages need 16 s");
+}
+
+TEST(PatchNight, SaysWhichDirtyRateItAssumes) {
+  const auto assumption = [](const std::string& vms) {
+    const NightAnswer answer = night_for(three_nodes(vms));
+    return *std::ranges::find(answer.assumptions.made, "vms_with_default_dirty_rate",
+                              &Assumption::name);
+  };
+  EXPECT_EQ(assumption(kNightVms).value, 0);
+  const Assumption assumed = assumption("vms: {a: {owner: A, memory: 4GiB}}");
+  EXPECT_EQ(assumed.value, 1);
+  EXPECT_NE(assumed.sentence.find("20 MiB/s within 32 MiB"), std::string::npos) << assumed.sentence;
 }
 
 TEST(PatchNight, FindsWhenOneMoreFailureIsNotSurvived) {
@@ -114,7 +149,7 @@ TEST(PatchNight, FailsWithTheGroupThatCannotLeave) {
         three_nodes(replaced(kNightVms, "B, memory: 4GiB", std::string("B, ") + setting)));
     EXPECT_EQ(sentence_of(answer), "FAIL: B cannot be drained, because 1 group cannot leave it.");
     EXPECT_EQ(answer.night.failure.value().groups.at(0).rule, rule);
-    EXPECT_EQ(answer.night.total, 188 * kSecond);
+    EXPECT_EQ(answer.night.total / kMillisecond, 2 * migration_of(4) + 180'000);
   }
 }
 
@@ -184,7 +219,7 @@ TEST(PatchNight, ShowsWhatAChangeAchievesInEveryFormat) {
   write_json(answer, out);
   const boost::json::value all = cli::parse_json(out.str()).value();
   EXPECT_EQ(all.at("passed"), true);
-  EXPECT_EQ(all.at("rolling").at("total_ms"), (4 * 180 + 6 * 6) * 1000);
+  EXPECT_EQ(all.at("rolling").at("total_ms"), 4 * 180'000 + 6 * migration_of(6));
   EXPECT_EQ(all.at("rolling").at("exposures").at(0).at("down").at(0).at("rule"), "memory");
   EXPECT_EQ(all.at("rolling_without_changes").at("failure").at("node"), "<A>");
   EXPECT_EQ(all.at("assumptions").at("reboot_ms").at("value"), 180'000);

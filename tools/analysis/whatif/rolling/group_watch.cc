@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "cluster/planner/order.h"
 #include "cluster/state/homes.h"
 #include "cluster/state/needs.h"
@@ -26,6 +27,14 @@ std::pair<std::string, std::string> why_stopped(const ClusterState& state, const
           "it moves to " + names.nodes.at(group.moves_to()) + " without live migration"};
 }
 
+std::string why_paused(const MigrationForecast& migration) {
+  const std::string pause =
+      "its live migration pauses it for " +
+      show_duration_ms(static_cast<std::uint64_t>(migration.downtime / kMillisecond));
+  if (!migration.succeeds()) return pause + " and then fails, because " + migration.failure;
+  return pause + ", because its guest writes faster than the link can copy";
+}
+
 }  // namespace
 
 GroupWatch::GroupWatch(const DryRun& at_rest, const Names& names)
@@ -37,6 +46,11 @@ GroupWatch::GroupWatch(const DryRun& at_rest, const Names& names)
 }
 
 void GroupWatch::observe(const DryRun& moment) {
+  for (const DryRun::LongPause& pause : moment.long_pauses()) {
+    const Duration end = pause.end - began_at_;
+    interruptions_.push_back({pause.vm, end - pause.migration.downtime, end, "not converging",
+                              why_paused(pause.migration)});
+  }
   for (const auto& [name, trace] : moment.traces()) {
     const pb::Vm& group = *moment.state().group(name);
     busy_.erase(name);

@@ -91,6 +91,7 @@ Night NightPlayer::play(Duration reboot_time) {
   night_.total = elapsed();
   night_.live_migrations = groups_.live_migrations();
   night_.interruptions = groups_.interruptions();
+  std::ranges::stable_sort(night_.interruptions, {}, &Interruption::start);
   night_.displaced = groups_.displaced();
   night_.exposures = exposures_.exposures();
   night_.end_state = state();

@@ -28,7 +28,8 @@ struct NodePatch {
   std::vector<NightPhase> phases = {};
 };
 
-// A group that ran before the night stops. The blackout of a live migration does not count.
+// A group that ran before the night stops. The blackout of a live migration counts only if the
+// migration does not converge.
 struct Interruption {
   std::string group;
   Duration start = 0;

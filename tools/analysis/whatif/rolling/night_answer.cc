@@ -30,7 +30,8 @@ std::vector<Assumption> assumptions_about_night(const ClusterState& state, Durat
        "for any repair."},
       {"parallel_migrations", parallel,
        "A node migrates VMs " + std::to_string(parallel) +
-           " at a time (MaximumParallelMigrations). Their brief blackouts are not interruptions."},
+           " at a time (MaximumParallelMigrations). A blackout is an interruption only if the "
+           "migration does not converge."},
       {"moments_per_trial", stride,
        "One more failure is tried after " +
            (stride == 1 ? "every step" : "every " + std::to_string(stride) + " steps") +

@@ -23,11 +23,7 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   config.properties.emplace_back("LocalFilesPinVms", 1);
   config.properties.emplace_back("S2DStrictMaintenance", 1);
   for (const auto& [name, value] : file.settings) {
-    if (value.format() == Format::kSz) {
-      config.text_properties.emplace_back(name, value.text());
-    } else {
-      config.properties.emplace_back(name, static_cast<std::uint32_t>(value.number()));
-    }
+    config.typed_properties.emplace_back(name, value);
   }
   config.check_state_every = 10'000;  // as a node does
   config.pace = Pace::kQuick;         // likewise
