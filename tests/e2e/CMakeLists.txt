@@ -84,10 +84,13 @@ add_test(NAME Deep/Migrations COMMAND e2e_test "--gtest_filter=Deep/Migration*")
 set_tests_properties(Deep/Migrations PROPERTIES LABELS e2e TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT TMPDIR=/dev/shm)
 
 # This program has only deep tests.
-add_executable(e2e_deep_test ../tools/program.cc migration_load_test.cc predicted_failover_test.cc running_cluster.cc)
+add_executable(e2e_deep_test ../tools/program.cc forecast_witness_test.cc migration_load_test.cc
+  predicted_failover_test.cc running_cluster.cc)
 target_link_libraries(e2e_deep_test PRIVATE failsim_cli volume_lib whatif_trial project_options GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_deep_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(e2e_deep_test failsim failsim-node)
-gtest_discover_tests(e2e_deep_test ${discovery} PROPERTIES LABELS e2e TIMEOUT 600)
+gtest_discover_tests(e2e_deep_test ${discovery} TEST_FILTER "-DeepMigrationForecast.*" PROPERTIES LABELS e2e TIMEOUT 600)
+add_test(NAME Deep/Migrations.forecasts COMMAND e2e_deep_test "--gtest_filter=DeepMigrationForecast.*")
+set_tests_properties(Deep/Migrations.forecasts PROPERTIES LABELS e2e TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT TMPDIR=/dev/shm)
 
 add_subdirectory(dashboard)
