@@ -43,7 +43,7 @@ std::vector<Bench> all_benches() {
        Chosen::kByAll, bench_large_dashboard},
       {"dashboard", "the page under load for --count minutes, and 500 readers of the stream",
        Chosen::kByName, bench_dashboard},
-      {"search", "the processor time of scenarios and seeds, beside the release 990375aa",
+      {"search", "the processor time of scenarios and seeds, beside the release 1bf982ad",
        Chosen::kByName, bench_search},
       {"soak", "random faults during migrations for --count minutes (tools/soak)", Chosen::kByName,
        bench_soak},

@@ -1,4 +1,4 @@
-// The processor time of the simulation, beside that of the release 990375aa. Both programs run the
+// The processor time of the simulation, beside that of the release 1bf982ad. Both programs run the
 // same scenario files, because a seed generates a different scenario in each release.
 #include <cstdlib>
 #include <optional>
@@ -12,7 +12,7 @@
 namespace failsim::bench {
 namespace {
 
-constexpr char kRelease[] = "990375aa";
+constexpr char kRelease[] = "1bf982ad";
 constexpr std::uint32_t kRounds = 3;
 constexpr std::uint64_t kSeeds = 50;
 
