@@ -99,7 +99,9 @@ def configure_vms(api: CheckedClient) -> None:
         api.finish("vmMethod", "spare", method)
         api.call("getVm", "spare")
     api.finish("growGuest", "spare", memory_bytes=32 * MIB)
-    for name in ("restartGuest", "failApplication", "hangGuest", "recoverGuest", "shutDownGuest"):
+    api.finish("restartGuest", "spare")
+    api.wait("vm(spare).heartbeat == OK")  # A guest that is still booting has no application to fail.
+    for name in ("failApplication", "hangGuest", "recoverGuest", "shutDownGuest"):
         api.wait("vm(spare).state == Running")
         api.finish(name, "spare")
         api.call("getVm", "spare")
