@@ -46,7 +46,7 @@ Row row_of(Loss loss) {
     case Loss::kSourceLeader:  // the source is Down as soon as it is silent or has no lease
       return {kR,           kR,      kR,      kR,      kR | kC, kC,      kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kTargetLeader:  // it is given the VM only when it knows of Move, and may be cut off then
-      return {kF,           kF,      kF,      kF,      kF,      kF | kR, kF | kR, kF | kR | kCR, kR | kCR, k_, kR | kCR, kCR};
+      return {kF,           kF,      kF,      kF,      kF | kR, kF | kR, kF | kR, kF | kR | kCR, kR | kCR, k_, kR | kCR, kCR};
     case Loss::kSourceDisk:  // it ends with the next entry that it has to write
       return {kR,           kR,      kR,      kR,      kR | kC, kC,      kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kTargetDisk:  // that entry may be Complete; others have it, and the guest runs while its lease lasts
