@@ -219,7 +219,7 @@ TEST(PatchNight, ShowsWhatAChangeAchievesInEveryFormat) {
   write_json(answer, out);
   const boost::json::value all = cli::parse_json(out.str()).value();
   EXPECT_EQ(all.at("passed"), true);
-  EXPECT_EQ(all.at("rolling").at("total_ms"), 4 * 180'000 + 6 * migration_of(6));
+  EXPECT_EQ(all.at("rolling").at("total_ms"), std::int64_t{4} * 180'000 + 6 * migration_of(6));
   EXPECT_EQ(all.at("rolling").at("exposures").at(0).at("down").at(0).at("rule"), "memory");
   EXPECT_EQ(all.at("rolling_without_changes").at("failure").at("node"), "<A>");
   EXPECT_EQ(all.at("assumptions").at("reboot_ms").at("value"), 180'000);
