@@ -59,7 +59,8 @@ class DirtyPieces final : public DirtyMemory {
   std::size_t working_set_pieces_ = 0;
   std::size_t visited_ = 0;       // pieces, in this round
   std::size_t entry_piece_ = 0;   // where this round enters the working set
-  std::uint64_t left_bytes_ = 0;  // of the last piece, which take() has not handed out yet
+  // The bytes of the current piece that take() has not returned yet.
+  std::uint64_t left_bytes_ = 0;
   std::uint64_t steps_ = 0;
   std::uint64_t step_fraction_ = 0;  // of the next one, in units of 10^-9
 };

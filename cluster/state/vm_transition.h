@@ -49,8 +49,8 @@ Course course_of(const ClusterState& state, const pb::Vm& vm, Work work);
 
 struct VmTransition {
   enum class Kind : std::uint8_t {
-    kProgress,     // of `task`, to `percent`
-    kWorkIsDone,   // of its operation
+    kProgress,     // The progress of `task` reaches `percent`.
+    kWorkIsDone,   // The work that the VM's operation waits for has ended.
     kWorkResumes,  // A shutdown was going to time out, and the cause is gone.
     kFilesAreMoved,
     kFilesAreStuck,  // one of their two volumes is Unavailable

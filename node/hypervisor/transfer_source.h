@@ -74,7 +74,8 @@ class TransferSource {
   // Returns true if the pass through the memory is to end early. Any stream's thread may call it.
   bool interrupts_pass();
   std::uint64_t dirty_bytes();
-  std::uint64_t dirty_rate() const;  // of a modelled guest that is not throttled
+  // Returns the bytes per second that a modelled guest writes when it is not throttled.
+  std::uint64_t dirty_rate() const;
   std::uint64_t modelled_rate() const;
   std::unique_ptr<SourceMemory> modelled_pages(DirtyPieces memory);
   // Before the first byte: what the guest was seen to do, and what that comes to on this link.

@@ -25,10 +25,10 @@ class HostClock : public ClusterTest {
       GTEST_SKIP() << "User namespaces cannot be created here.";
   }
 
-  // Returns the output of the shell command. The words of `launcher` start failsim.
-  std::string output_in_namespace(const std::string& launcher, const std::string& command) {
+  // Returns the output of the shell command. failsim is started by the command `prefix`.
+  std::string output_in_namespace(const std::string& prefix, const std::string& command) {
     std::vector<std::string> words = {"/usr/bin/env", "-C", base_, "unshare", "-r"};
-    std::ranges::copy(split(launcher), std::back_inserter(words));
+    std::ranges::copy(split(prefix), std::back_inserter(words));
     words.insert(words.end(), {FAILSIM_PROGRAM, "run", "-n", "1", "--on", "virtual", "--", "sh",
                                "-c", command + " >output"});
     const Outcome outcome = run_program(words);
@@ -59,14 +59,14 @@ TEST_F(HostClock, OnlyTheQueriesOfTheCLibraryReachTheKernel) {
 }
 
 TEST_F(HostClock, AProgramWithoutTheLibraryLacksOnlyTheCapabilityToSetIt) {
-  for (const char* launcher : {"env", "setpriv --inh-caps +sys_time --ambient-caps +sys_time",
-                               "setpriv --bounding-set -setpcap"}) {
+  for (const char* prefix : {"env", "setpriv --inh-caps +sys_time --ambient-caps +sys_time",
+                             "setpriv --bounding-set -setpcap"}) {
     std::istringstream line(
-        output_in_namespace(launcher, "env -u LD_PRELOAD grep CapPrm /proc/self/status"));
+        output_in_namespace(prefix, "env -u LD_PRELOAD grep CapPrm /proc/self/status"));
     std::string name;
     std::uint64_t permitted = 0;
     line >> name >> std::hex >> permitted;
-    EXPECT_EQ(permitted & (1U << CAP_SYS_TIME | 1U << CAP_CHOWN), 1U << CAP_CHOWN) << launcher;
+    EXPECT_EQ(permitted & (1U << CAP_SYS_TIME | 1U << CAP_CHOWN), 1U << CAP_CHOWN) << prefix;
   }
 }
 

@@ -50,7 +50,8 @@ struct WorldConfig {
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
   std::vector<std::pair<std::string, std::uint32_t>> properties = {{"SameSubnetDelay", 250},
                                                                    {"SameSubnetThreshold", 3}};
-  std::vector<std::pair<std::string, Value>> typed_properties;  // of any format
+  // Further initial cluster properties, whose values need not be 32-bit numbers.
+  std::vector<std::pair<std::string, Value>> typed_properties;
   LinkQuality link;
   DiskQuality disk;
   HostQuality host;

@@ -20,9 +20,9 @@ class ForecastWitness : public Story {
   struct Tally {
     int cases = 0;
     int close = 0;     // A migration of the case is close to a limit.
-    int agreeing = 0;  // of the other cases
+    int agreeing = 0;  // The case is not close to a limit, and its forecasts are right.
     int close_and_agreeing = 0;
-    int other_outcomes = 0;  // in cases that are not close
+    int other_outcomes = 0;  // Wrong outcomes are counted only far from a limit.
     int migrations = 0;
     int converging = 0;
     int failing = 0;
