@@ -44,6 +44,10 @@ std::uint64_t TransferModel::usual_part() const {
   return std::max(bytes_in(kPartTime, rate_), kPageBytes);
 }
 
+std::uint64_t TransferModel::fine_part() const {
+  return std::clamp(first_round_bytes_ / 100, kPageBytes, usual_part());
+}
+
 TransferModel::Step TransferModel::next(Time now, DirtyMemory& memory, std::uint64_t largest_part) {
   if (part_bytes_ > 0)
     return now < part_ends_at_ ? Step{Action::kWait, part_ends_at_} : send_part(now);

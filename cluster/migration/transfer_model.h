@@ -54,6 +54,8 @@ class TransferModel {
 
   // Returns the size of a part that takes kPartTime.
   std::uint64_t usual_part() const;
+  // Returns a size with which the first round skips no percentage, as a breakpoint requires.
+  std::uint64_t fine_part() const;
   std::uint64_t first_round_bytes() const { return first_round_bytes_; }
   std::uint64_t sent_bytes() const { return sent_bytes_; }
   std::uint64_t acknowledged_bytes() const { return acknowledged_bytes_; }

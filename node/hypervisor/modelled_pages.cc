@@ -41,9 +41,7 @@ bool ModelledPages::send_dirty(bool may_end_early) {
   while (outcome == Io::kDone) {
     catch_up();
     model_.set_rate(around_.link_rate(), boottime_now());
-    // A breakpoint needs every percentage.
-    const std::uint64_t part =
-        std::clamp(model_.first_round_bytes() / 100, kPageBytes, model_.usual_part());
+    const std::uint64_t part = model_.fine_part();
     const TransferModel::Step step =
         model_.next(boottime_now(), memory_, may_end_early && around_.ends_early() ? 0 : part);
     switch (step.action) {

@@ -26,6 +26,8 @@ struct ComputerStatus {
   bool is_on() const {
     return state == ComputerState::kOn || state == ComputerState::kShuttingDown;
   }
+  // Returns true if the shutdown may be far off, so that no command should wait for it.
+  bool is_shutdown_pending() const { return is_shutdown_scheduled || is_shutdown_postponed; }
   std::string_view state_name() const { return kComputerStates[static_cast<int>(state)]; }
   // `row` is the node's row in the cluster database, or null.
   std::string_view service_state_name(const pb::Node* row) const;

@@ -19,17 +19,12 @@ std::string announcement_lock(NodeId member) {
   return "stopping-" + node_name(member);
 }
 
-// Returns true if the shutdown may be far off, so that no command should wait for it.
-bool is_shutdown_pending(const node::ComputerStatus& status) {
-  return status.is_shutdown_scheduled || status.is_shutdown_postponed;
-}
-
 std::set<NodeId> shutdowns_in_progress(const ClusterDirectory& directory) {
   std::set<NodeId> members;
   for (const NodeId member : directory.members()) {
     const node::ComputerStatus status = computer_status(directory, member);
     if (status.service && status.state == node::ComputerState::kShuttingDown &&
-        !is_shutdown_pending(status))
+        !status.is_shutdown_pending())
       members.insert(member);
   }
   return members;
@@ -39,7 +34,7 @@ std::set<NodeId> announced_stops(const ClusterDirectory& directory) {
   std::set<NodeId> members = shutdowns_in_progress(directory);
   for (const NodeId member : directory.members()) {
     const node::ComputerStatus status = computer_status(directory, member);
-    if ((status.service && is_shutdown_pending(status)) ||
+    if ((status.service && status.is_shutdown_pending()) ||
         OperationLock::is_held(directory, announcement_lock(member)))
       members.insert(member);
   }
@@ -108,7 +103,7 @@ QuorumAfterStop quorum_after_stop(Client& client, const std::string& node,
     }
     if (!loses_majority(quorum)) return kUnchanged;
     const auto is_in_progress = [&](NodeId member) {
-      return member != self && !is_shutdown_pending(computer_status(directory, member));
+      return member != self && !computer_status(directory, member).is_shutdown_pending();
     };
     if (std::ranges::any_of(leaving, is_in_progress)) return kDependsOnOtherStops;
     if (leaving.size() > 1) return kLost;

@@ -145,8 +145,7 @@ std::uint64_t Sender::largest_part() const {
   const bool may_break = !is_finishing_ && status_ != pb::TRANSFER_CONVERGED;
   if (!may_break || !host_.has_breakpoint(order_)) return model_.usual_part();
   if (host_.reaches_breakpoint(order_, position())) return 0;
-  // The transfer must not skip a percentage.
-  return std::clamp(model_.first_round_bytes() / 100, kPageBytes, model_.usual_part());
+  return model_.fine_part();
 }
 
 void Sender::stand_by() {

@@ -183,14 +183,9 @@ void NodeCommands::wait_until_up(NodeId node, const Action& action, const Operat
 
 // ---- node stop ----------------------------------------------------------------------------------
 
-bool NodeCommands::is_shutdown_pending(NodeId node) const {
-  const node::ComputerStatus status = world_.power().status(node);
-  return status.is_shutdown_scheduled || status.is_shutdown_postponed;
-}
-
 bool NodeCommands::is_shutting_down(NodeId node) const {
-  return world_.power().status(node).state == node::ComputerState::kShuttingDown &&
-         !is_shutdown_pending(node);
+  const node::ComputerStatus status = world_.power().status(node);
+  return status.state == node::ComputerState::kShuttingDown && !status.is_shutdown_pending();
 }
 
 bool NodeCommands::conflicts_with_stops(NodeId node,
@@ -209,7 +204,8 @@ bool NodeCommands::conflicts_with_stops(NodeId node,
 
 bool NodeCommands::conflicts_with_other_stops(NodeId node) const {
   return conflicts_with_stops(node, [this](NodeId other) {
-    return stopping_.contains(other) || is_shutting_down(other) || is_shutdown_pending(other);
+    return stopping_.contains(other) || is_shutting_down(other) ||
+           world_.power().status(other).is_shutdown_pending();
   });
 }
 

@@ -57,8 +57,6 @@ class NodeCommands {
   bool is_forced(const Action& stop) const {
     return version_ == Version::k1 || stop.has("--force");
   }
-  // Returns true if the node's shutdown may be far off, so that no command should wait for it.
-  bool is_shutdown_pending(NodeId node) const;
   bool is_shutting_down(NodeId node) const;
   // Returns true if other members leave, and the quorum cannot spare this node as well.
   bool conflicts_with_stops(NodeId node, const std::function<bool(NodeId)>& leaves) const;
