@@ -39,19 +39,18 @@ std::uint64_t DirtySpread::all() const {
   return std::accumulate(bytes.begin(), bytes.end(), std::uint64_t{0});
 }
 
-DirtyCurve::DirtyCurve(std::vector<DirtySpread> seen, std::uint64_t written_bytes,
-                       std::uint64_t memory_bytes)
+DirtyCurve::DirtyCurve(std::vector<DirtySpread> seen, std::uint64_t written_bytes)
     : seen_(std::move(seen)) {
   DirtyPoint before;
   for (const DirtySpread& spread : seen_) {
     assert(spread.elapsed > before.elapsed);
-    before = {spread.elapsed, std::min(std::max(before.bytes, spread.all()), memory_bytes)};
+    before = {spread.elapsed, std::min(std::max(before.bytes, spread.all()), written_bytes)};
     points_.push_back(before);
   }
   if (points_.empty()) return;
   const DirtyPoint last = points_.back();
-  beyond_ = even_through({last.elapsed / 2, dirty_bytes(last.elapsed / 2)}, last, memory_bytes);
-  written_bytes_ = std::max(written_bytes, in_numbers().working_set_bytes);
+  beyond_ = even_through({last.elapsed / 2, dirty_bytes(last.elapsed / 2)}, last, written_bytes);
+  written_bytes_ = written_bytes;
 }
 
 std::uint64_t DirtyCurve::dirty_bytes(Duration elapsed) const {

@@ -13,7 +13,7 @@
 namespace failsim {
 
 // A round goes through memory in order, so it matters whether the pages that are written most come
-// early. What the guest ever wrote is looked at in equal parts of it, in the order of memory.
+// early. The working set is looked at in equal parts, in the order of memory.
 inline constexpr std::size_t kDirtyParts = 16;
 
 // So many distinct bytes in each part in so long a time.
@@ -29,10 +29,8 @@ class DirtyCurve {
  public:
   DirtyCurve() = default;  // nothing is dirtied, ever
   // By elapsed time, which is positive and rises; bytes that fall are taken as what was before.
-  // Nothing is larger than `memory_bytes`. Ever, also before it was watched, the guest wrote
-  // `written_bytes`.
-  DirtyCurve(std::vector<DirtySpread> seen, std::uint64_t written_bytes,
-             std::uint64_t memory_bytes);
+  // Nothing is larger than the working set, which has `written_bytes`.
+  DirtyCurve(std::vector<DirtySpread> seen, std::uint64_t written_bytes);
 
   bool is_empty() const { return seen_.empty(); }
   const std::vector<DirtySpread>& seen() const { return seen_; }
@@ -42,7 +40,7 @@ class DirtyCurve {
   std::uint64_t dirty_bytes(Duration elapsed) const;
   // Those of them between `first` and `end` of written_bytes().
   std::uint64_t dirty_bytes(Duration elapsed, std::uint64_t first, std::uint64_t end) const;
-  // All that it ever wrote, or will have written some day.
+  // Returns the size of the working set.
   std::uint64_t written_bytes() const { return written_bytes_; }
 
   // What it writes in a second, and in how much memory as far as it does so lately. Of a guest that

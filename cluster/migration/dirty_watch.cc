@@ -1,6 +1,7 @@
 #include "cluster/migration/dirty_watch.h"
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 #include "cluster/base/random.h"
@@ -11,7 +12,6 @@ namespace failsim {
 namespace {
 
 constexpr std::size_t kLargestSample = 2048;
-constexpr Duration kLongestGoThroughInterval = 10 * kSecond;
 constexpr std::uint64_t kLooksToSumUp = 4;
 // Older sums count half, so that a guest that changes its ways is believed after some seconds.
 constexpr std::uint64_t kLooksToHalve = 64;
@@ -27,21 +27,10 @@ void halve(std::array<std::uint64_t, kDirtyParts>& parts) {
 
 }  // namespace
 
-// One page of each 2^shift_ neighbours, drawn in a knock-out: who is in a smaller sample was in the
-// larger ones.
-bool DirtyWatch::is_sampled(std::uint64_t page) const {
-  for (unsigned i = 0; i < shift_; ++i) {
-    const std::uint64_t pair = page >> (i + 1);
-    if (((page >> i) & 1) != (Random((pair << 6) | i).next() & 1)) return false;
-  }
-  return true;
-}
-
 void DirtyWatch::look(Duration now, const std::vector<std::uint32_t>& counts) {
   if (!began_at_) {
     began_at_ = looked_at_ = now;
-    memory_bytes_ = counts.size() * kPageBytes;
-    go_through(now, counts);
+    choose_sample(now, counts);
     return;
   }
   longest_interval_ = std::max(longest_interval_, now - looked_at_);
@@ -62,39 +51,20 @@ void DirtyWatch::look(Duration now, const std::vector<std::uint32_t>& counts) {
     halve(written_bytes_);
   }
   sweep_.look(now, sample_, counts);
-  if (now >= go_through_at_) go_through(now, counts);
   if (++looks_ % kLooksToSumUp == 0) sum_up(now);
 }
 
-// Pages that were written for the first time come in; where the sample gets too large half of it
-// goes.
-void DirtyWatch::go_through(Duration now, const std::vector<std::uint32_t>& counts) {
-  go_through_at_ = now + go_through_interval_;
-  go_through_interval_ = std::min(2 * go_through_interval_, kLongestGoThroughInterval);
-  const bool is_first = now == *began_at_;
-  std::vector<WatchedPage> sample;
-  std::size_t known = 0;
-  std::uint64_t written_pages = 0;
-  std::uint64_t first_page = 0;
-  std::uint64_t last_page = 0;
-  for (std::uint64_t page = 0; page < counts.size(); ++page) {
-    if (counts[page] == untouched_) continue;
-    if (written_pages++ == 0) first_page = page;
-    last_page = page;
-    if (!is_sampled(page)) continue;
-    while (known < sample_.size() && sample_[known].number < page) ++known;
-    const bool is_known = known < sample_.size() && sample_[known].number == page;
-    // Before the first look nothing is known: as if long ago.
-    const Duration written_at = is_first ? now - kWindows.back() * kWatchInterval : now;
-    sample.push_back(is_known ? sample_[known] : WatchedPage{page, counts[page], written_at});
-    if (sample.size() <= kLargestSample) continue;
-    ++shift_;
-    std::erase_if(sample, [this](const WatchedPage& each) { return !is_sampled(each.number); });
+// Takes one random page from each of equally long stretches of the working set.
+void DirtyWatch::choose_sample(Duration now, const std::vector<std::uint32_t>& counts) {
+  assert(working_set_pages_ > 0 && working_set_pages_ <= counts.size());
+  const std::uint64_t size = std::min<std::uint64_t>(working_set_pages_, kLargestSample);
+  const Duration long_ago = now - kWindows.back() * kWatchInterval;
+  Random random(working_set_pages_);
+  for (std::uint64_t i = 0; i < size; ++i) {
+    const std::uint64_t first = working_set_pages_ * i / size;
+    const std::uint64_t page = first + random.below(working_set_pages_ * (i + 1) / size - first);
+    sample_.push_back({page, counts[page], long_ago});
   }
-  sample_ = std::move(sample);
-  if (written_pages == written_pages_) return;
-  written_pages_ = written_pages;
-  sweep_.sample_changed(written_pages, first_page, last_page);
 }
 
 std::size_t DirtyWatch::part_of(std::size_t index) const {
@@ -102,11 +72,10 @@ std::size_t DirtyWatch::part_of(std::size_t index) const {
 }
 
 std::uint64_t DirtyWatch::bytes_of(std::uint64_t pages) const {
-  return sample_.empty() ? 0 : pages * kPageBytes * written_pages_ / sample_.size();
+  return pages * kPageBytes * working_set_pages_ / sample_.size();
 }
 
 void DirtyWatch::sum_up(Duration now) {
-  if (sample_.empty()) return;
   std::array<Parts, kWindows.size()> first_in{};  // pages that are in this window and not before
   for (std::size_t i = 0; i < sample_.size(); ++i) {
     const Duration age = (now - sample_[i].written_at) / kWatchInterval;
@@ -154,7 +123,7 @@ DirtyCurve DirtyWatch::curve() const {
     }
   }
   seen.insert(seen.begin(), between.begin(), between.end());
-  return {std::move(seen), written_pages_ * kPageBytes, memory_bytes_};
+  return {std::move(seen), working_set_pages_ * kPageBytes};
 }
 
 std::optional<DirtyHabit> DirtyWatch::habit(Duration now) const {

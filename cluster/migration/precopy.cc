@@ -99,12 +99,20 @@ std::uint64_t DirtyBitmap::count() const {
   return set;
 }
 
+PrecopyRound::PrecopyRound(std::uint32_t stream, std::uint32_t streams, std::uint64_t first,
+                           std::uint64_t end)
+    : streams_(streams), next_page_(first), end_page_(end) {
+  while (stream_of(next_page_, streams) != stream)
+    next_page_ = (next_page_ / kStripePages + 1) * kStripePages;
+}
+
 bool PrecopyRound::take(DirtyBitmap& dirty, std::uint64_t byte_budget, PageRuns& out) {
   const std::uint64_t before = out.pages;
   const std::uint64_t most = std::max<std::uint64_t>(1, byte_budget / kPageBytes);
-  while (next_page_ < dirty.pages() && out.pages - before < most) {
+  const std::uint64_t end = std::min(end_page_, dirty.pages());
+  while (next_page_ < end && out.pages - before < most) {
     const std::uint64_t stripe_end =
-        streams_ == 1 ? dirty.pages() : (next_page_ / kStripePages + 1) * kStripePages;
+        streams_ == 1 ? end : std::min(end, (next_page_ / kStripePages + 1) * kStripePages);
     next_page_ = dirty.take_runs(next_page_, most - (out.pages - before), out, stripe_end);
     // The stripes between are of the other streams.
     if (next_page_ == stripe_end) next_page_ += (streams_ - 1) * kStripePages;

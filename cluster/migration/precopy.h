@@ -81,8 +81,9 @@ constexpr std::uint32_t stream_of(std::uint64_t page, std::uint32_t streams) {
 class PrecopyRound {
  public:
   PrecopyRound() = default;
-  PrecopyRound(std::uint32_t stream, std::uint32_t streams)
-      : streams_(streams), next_page_(stream * kStripePages) {}
+  // The round covers only the pages from `first` up to `end`.
+  PrecopyRound(std::uint32_t stream, std::uint32_t streams, std::uint64_t first = 0,
+               std::uint64_t end = DirtyBitmap::kNoEnd);
 
   // Appends the next pages of this round, at most `byte_budget` of them (but at least one page);
   // false when there are none left and the round is over.
@@ -93,6 +94,7 @@ class PrecopyRound {
  private:
   std::uint32_t streams_ = 1;
   std::uint64_t next_page_ = 0;
+  std::uint64_t end_page_ = DirtyBitmap::kNoEnd;
   std::uint64_t bytes_taken_ = 0;
 };
 

@@ -15,14 +15,6 @@ constexpr Duration kBetweenMarks = 2 * kSecond;
 
 }  // namespace
 
-void SweepWatch::sample_changed(std::uint64_t written_pages, std::uint64_t first,
-                                std::uint64_t last) {
-  written_pages_ = written_pages;
-  first_page_ = first;
-  has_gaps_ = last - first + 1 != written_pages;
-  lose();
-}
-
 void SweepWatch::look(Duration now, const std::vector<WatchedPage>& sample,
                       const std::vector<std::uint32_t>& counts) {
   const auto written = static_cast<std::size_t>(
@@ -65,26 +57,23 @@ void SweepWatch::find(Duration now, const std::vector<WatchedPage>& sample) {
   }
 }
 
-// Of the next page that it will write, within those it ever wrote; beyond their end if it has begun
-// from the front again.
+// Returns the next page that the guest will write. If the guest has begun from the front again, the
+// size of the working set is added.
 std::uint64_t SweepWatch::place(const std::vector<WatchedPage>& sample,
                                 const std::vector<std::uint32_t>& counts) const {
-  if (has_gaps_) return (*edge_ + 1) * written_pages_ / sample.size();
   const std::uint64_t edge = sample[*edge_].number;
-  const std::uint64_t end = first_page_ + written_pages_;
   const bool is_last = *edge_ + 1 == sample.size();
-  const std::uint64_t stop = is_last ? end : sample[*edge_ + 1].number;
+  const std::uint64_t stop = is_last ? working_set_pages_ : sample[*edge_ + 1].number;
   std::uint64_t page = edge + 1;
   while (page < stop && counts[page] == counts[edge]) ++page;
-  if (page < end) return page - first_page_;
+  if (page < working_set_pages_) return page;
   std::uint64_t again = 0;  // one write more than the end of the turn before
-  const std::uint64_t first_sampled = sample.front().number - first_page_;
-  while (again < first_sampled && counts[first_page_ + again] == counts[edge] + 1) ++again;
-  return written_pages_ + again;
+  while (again < sample.front().number && counts[again] == counts[edge] + 1) ++again;
+  return working_set_pages_ + again;
 }
 
 void SweepWatch::mark(Duration now, std::uint64_t place) {
-  last_ = {now, turns_ * written_pages_ + place};
+  last_ = {now, turns_ * working_set_pages_ + place};
   if (!older_) older_ = newer_ = last_;
   if (now - newer_.at >= kBetweenMarks) older_ = std::exchange(newer_, last_);
 }
@@ -99,8 +88,8 @@ std::optional<DirtyHabit> SweepWatch::habit() const {
   const bool is_sweep = judged_ >= kFewestLooks && in_order_ >= judged_ - judged_ / 16;
   if (!is_sweep || !older_ || last_.pages <= older_->pages) return std::nullopt;
   const std::uint64_t bytes = (last_.pages - older_->pages) * kPageBytes;
-  return DirtyHabit::sweep({rate_of(bytes, last_.at - older_->at), written_pages_ * kPageBytes},
-                           last_.pages % written_pages_ * kPageBytes);
+  return DirtyHabit::sweep({rate_of(bytes, last_.at - older_->at), working_set_pages_ * kPageBytes},
+                           last_.pages % working_set_pages_ * kPageBytes);
 }
 
 }  // namespace failsim

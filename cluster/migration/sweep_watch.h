@@ -21,9 +21,7 @@ struct WatchedPage {
 
 class SweepWatch {
  public:
-  // From now on the sample is another one, of `written_pages` that the guest ever wrote; the first
-  // and the last of these are given.
-  void sample_changed(std::uint64_t written_pages, std::uint64_t first, std::uint64_t last);
+  explicit SweepWatch(std::uint64_t working_set_pages) : working_set_pages_(working_set_pages) {}
 
   // Pages of the sample with `written_at` of `now` were written since the look before; `counts` are
   // of all pages.
@@ -48,9 +46,7 @@ class SweepWatch {
   void mark(Duration now, std::uint64_t place);
   void lose();
 
-  std::uint64_t written_pages_ = 0;
-  std::uint64_t first_page_ = 0;
-  bool has_gaps_ = false;            // between the first and the last page some were never written
+  std::uint64_t working_set_pages_;
   std::optional<std::size_t> edge_;  // of the sample, the page that was written last
   std::uint64_t turns_ = 0;          // since the place was found
   std::optional<Mark> older_;        // some seconds ago

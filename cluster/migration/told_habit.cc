@@ -44,7 +44,7 @@ std::optional<DirtyHabit> habit_told(const pb::PeerMessage::LiveReply& reply,
   const std::uint64_t written = std::min(seen.back().all(), memory_bytes);
   if (seen.back().elapsed == kNever) seen.pop_back();
   if (seen.empty()) return std::nullopt;
-  return DirtyHabit::watched({std::move(seen), written, memory_bytes});
+  return DirtyHabit::watched({std::move(seen), written});
 }
 
 }  // namespace failsim

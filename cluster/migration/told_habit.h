@@ -9,8 +9,8 @@
 
 namespace failsim {
 
-// Of a guest that was watched (DirtyWatch::habit). The last point of a curve is at kNever: what it
-// ever wrote.
+// Of a guest that was watched (DirtyWatch::habit). The last point of a curve is at kNever: its
+// working set.
 void tell_habit(const DirtyHabit& habit, pb::PeerMessage::LiveReply& reply);
 
 // Nothing if it was not watched. What cannot be is left out: the reply may come from anywhere.

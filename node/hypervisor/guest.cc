@@ -190,7 +190,7 @@ void Guest::stop_executing() {
 // Guest time stands still while the guest does, so what it does is seen the same when it is slowed
 // down.
 void Guest::watch() {
-  if (!watch_) watch_.emplace(order_.config.fill() == pb::FILL_ZERO ? 0 : 1);
+  if (!watch_) watch_.emplace(working_set_pages_of(order_.config));
   watch_->look(guest_time_, model_->state().write_counts);
   next_look_at_ = guest_time_ + host_.watch_interval();
   if (guest_time_ < next_showing_at_) return;

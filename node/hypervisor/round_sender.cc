@@ -52,58 +52,20 @@ RoundSender::RoundSender(PageSender& sender, SharedLink& link, GuestMemory& memo
 }
 
 Io RoundSender::send_round(const Hooks& hooks) {
-  DirtyBitmap& dirty = memory_.dirty();
-  // The order does not matter to a guest that has paused.
-  if (entry_page_ == 0 || !hooks.ends_early) return send_all(dirty, hooks, {});
-  const auto send_half = [&](bool is_from_entry) {
-    return send_all(dirty, hooks, [&](PageRuns& piece) {
-      rest_.clear();
-      for_each_page(piece, [&](std::uint64_t page) {
-        (page >= entry_page_) == is_from_entry ? rest_.append(page) : dirty.set(page);
-      });
-      std::swap(piece, rest_);
-    });
-  };
-  const Io sent = send_half(true);
-  return sent == Io::kDone ? send_half(false) : sent;
+  const auto [size, is_sequential] = place_.working_set;
+  Io sent = send_range(size, memory_.pages(), hooks);
+  const std::uint64_t entry =
+      entry_page_.value_or(is_sequential ? behind_writer(memory_.last_written(), size) : 0);
+  // A suspended round has not necessarily reached the working set.
+  if (!hooks.ends_early || !hooks.ends_early()) entry_page_ = entry;
+  if (sent == Io::kDone) sent = send_range(entry, size, hooks);
+  if (sent == Io::kDone) sent = send_range(0, entry, hooks);
+  return sent == Io::kDone ? sender_.flush() : sent;
 }
 
-Io RoundSender::send_first_round(DirtyBitmap& unsent, const Hooks& hooks) {
-  DirtyBitmap& dirty = memory_.dirty();
-  // Sends those that are wanted, and leaves the others unsent.
-  const auto send_those = [&](auto is_wanted) {
-    return send_all(unsent, hooks, [&](PageRuns& piece) {
-      rest_.clear();
-      for_each_page(piece, [&](std::uint64_t page) {
-        is_wanted(page) ? rest_.append(page) : unsent.set(page);
-      });
-      piece.clear();
-      for (const PageRun& run : rest_.runs) {
-        dirty.take_runs(run.first, run.count, piece, run.first + run.count);
-      }
-      std::swap(piece, rest_);
-    });
-  };
-  // A page between two written pages is taken to be in the working set, too.
-  std::uint64_t first_left = 0;
-  while (first_left < memory_.pages() && !dirty.test(first_left)) ++first_left;
-  std::uint64_t last_left = first_left == memory_.pages() ? 0 : memory_.pages() - 1;
-  while (last_left > first_left && !dirty.test(last_left)) --last_left;
-  Io sent = send_those([&](std::uint64_t page) {
-    if ((page < first_left || page > last_left) && !dirty.test(page)) return true;
-    first_left = std::min(first_left, page);
-    last_left = std::max(last_left, page);
-    return false;
-  });
-  if (sent != Io::kDone || first_left > last_left) return sent;
-  const std::uint64_t written = std::clamp(memory_.last_written(), first_left, last_left);
-  entry_page_ = first_left + behind_writer(written - first_left, last_left - first_left + 1);
-  sent = send_those([this](std::uint64_t page) { return page >= entry_page_; });
-  return sent == Io::kDone ? send_those([](std::uint64_t) { return true; }) : sent;
-}
-
-Io RoundSender::send_all(DirtyBitmap& pages, const Hooks& hooks, const Choose& choose) {
-  PrecopyRound round(place_.stream, place_.streams);
+Io RoundSender::send_range(std::uint64_t first, std::uint64_t end, const Hooks& hooks) {
+  if (first == end) return Io::kDone;
+  PrecopyRound round(place_.stream, place_.streams, first, end);
   for (;;) {
     if (hooks.before_piece) {
       const Io go = hooks.before_piece(place_.stream);
@@ -111,17 +73,15 @@ Io RoundSender::send_all(DirtyBitmap& pages, const Hooks& hooks, const Choose& c
     }
     if (hooks.ends_early && hooks.ends_early()) break;
     piece_.clear();
-    if (!round.take(pages, sender_.frame_budget(), piece_)) break;
-    if (choose) choose(piece_);
+    if (!round.take(memory_.dirty(), sender_.frame_budget(), piece_)) break;
     const std::uint64_t taken = piece_.pages;
     if (hooks.edit) hooks.edit(piece_);
     const Io sent = send_piece(piece_);
     if (sent != Io::kDone) return sent;
     if (hooks.after_piece) hooks.after_piece(place_.stream, taken);
   }
-  Io sent = send_zero();
-  if (sent == Io::kDone) sent = sender_.seal_spliced(memory_);
-  return sent == Io::kDone ? sender_.flush() : sent;
+  const Io sent = send_zero();
+  return sent == Io::kDone ? sender_.seal_spliced(memory_) : sent;
 }
 
 Io RoundSender::send_piece(const PageRuns& runs) {

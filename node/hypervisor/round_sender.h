@@ -18,10 +18,16 @@ namespace failsim::node {
 
 class RoundSender {
  public:
+  // The pages at the start of the memory to which the guest writes.
+  struct WorkingSet {
+    std::uint64_t pages = 0;
+    bool is_sequential = false;
+  };
   struct Place {
     std::uint32_t stream = 0;
     std::uint32_t streams = 1;
     bool compress = false;
+    WorkingSet working_set = {};
   };
   // What the transfer does around the pieces of a round; called on the stream's thread.
   struct Hooks {
@@ -38,17 +44,12 @@ class RoundSender {
   // All must outlive it.
   RoundSender(PageSender& sender, SharedLink& link, GuestMemory& memory, Place place);
 
-  // Every page of this stream that is dirty; everything is on its way when this returns.
+  // Sends every dirty page of this stream; everything is on its way when this returns. The working
+  // set goes last, because the guest would dirty it again in the meantime.
   Io send_round(const Hooks& hooks);
-  // The same for the pages that the target has never had, each once. Those that the guest has
-  // written lately are likely to be written again: they go last.
-  Io send_first_round(DirtyBitmap& unsent, const Hooks& hooks);
 
  private:
-  // What becomes of a piece between being taken and being sent; may be empty.
-  using Choose = std::function<void(PageRuns& piece)>;
-
-  Io send_all(DirtyBitmap& pages, const Hooks& hooks, const Choose& choose);
+  Io send_range(std::uint64_t first, std::uint64_t end, const Hooks& hooks);
   Io send_piece(const PageRuns& runs);
   void sort_out(const PageRuns& runs);
   Io send_written(const PageRuns& written);
@@ -70,9 +71,9 @@ class RoundSender {
   RepeatedPages repeated_;
   std::optional<CompressionGauge> gauge_;
   std::optional<PageCompressor> compressor_;
-  // Every round begins where the first one entered the written pages, so the course of pre-copy
+  // Every round begins where the first one entered the working set, so the course of pre-copy
   // does not depend on where a sequential guest happens to be.
-  std::uint64_t entry_page_ = 0;
+  std::optional<std::uint64_t> entry_page_;
   PageRuns zero_;  // of this round, not sent yet
   // ---- of the piece that is being sent ----
   PageRuns written_;

@@ -16,7 +16,8 @@ SourcePages::SourcePages(std::shared_ptr<GuestMemory> memory, SourceConnections&
       settings_(std::move(settings)),
       group_(signals) {
   for (std::uint32_t stream = 0; stream < signals_.streams(); ++stream) {
-    const RoundSender::Place place{stream, signals_.streams(), settings_.compress};
+    const RoundSender::Place place{stream, signals_.streams(), settings_.compress,
+                                   settings_.working_set};
     senders_.push_back(
         std::make_unique<RoundSender>(connections_.sender(stream), link, *memory_, place));
   }
@@ -48,30 +49,14 @@ bool SourcePages::send_dirty(const std::function<bool()>& ends_early) {
     reports_.take_off(pages * kPageBytes);
     if (stream == 0) reports_.note_sent();
   };
-  const auto send = [&](std::uint32_t stream) {
-    RoundSender& sender = *senders_[stream];
-    return unsent_ ? sender.send_first_round(*unsent_, hooks) : sender.send_round(hooks);
-  };
+  const auto send = [&](std::uint32_t stream) { return senders_[stream]->send_round(hooks); };
   const StreamGroup::Outcome outcome = group_.perform(send, [this] { reports_.note_sent(); });
-  end_first_round();
   reports_.note_sent();
   return connections_.check(outcome.io, outcome.stream, "sending memory");
 }
 
-// What one that ended early has left is dirty like any other page.
-void SourcePages::end_first_round() {
-  if (!unsent_) return;
-  if (unsent_->count() > 0) {
-    for (std::uint64_t page = 0; page < memory_->pages(); ++page) {
-      if (unsent_->test(page)) memory_->dirty().set(page);
-    }
-  }
-  unsent_.reset();
-}
-
 // What is dirty now is the same bytes for as long as the transfer lasts.
 SourceMemory::Rest SourcePages::name_rest() {
-  end_first_round();
   PageRuns runs;
   memory_->dirty().take_runs(0, memory_->pages(), runs);
   if (settings_.faults != nullptr) forget_page(runs);

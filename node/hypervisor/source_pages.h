@@ -21,6 +21,7 @@ class SourcePages final : public SourceMemory {
  public:
   struct Settings {
     bool compress = false;
+    RoundSender::WorkingSet working_set;
     HypervisorFaults* faults = nullptr;  // usually none
     // The transfer is to stand still. Asked on the thread of any stream.
     std::function<bool()> is_suspended;
@@ -33,22 +34,19 @@ class SourcePages final : public SourceMemory {
               SourceSignals& signals, SharedLink& link, SourceReports& reports, Settings settings);
 
   // What the first round has to send: everything,
-  void mark_all() { unsent_.emplace(memory_->pages()).set_all(); }
+  void mark_all() { memory_->dirty().set_all(); }
   // or what has been written since the dirty bits were cleared, and pages that have another write
   // count `there` than `here`. How many are kept: those whose counts are the same.
   std::uint64_t mark_changed(const std::vector<std::uint32_t>& there,
                              const std::vector<std::uint32_t>& here);
 
-  std::uint64_t dirty_bytes() override {
-    return (unsent_ ? memory_->pages() : memory_->dirty().count()) * kPageBytes;
-  }
+  std::uint64_t dirty_bytes() override { return memory_->dirty().count() * kPageBytes; }
   bool send_round() override { return send_dirty(settings_.is_suspended); }
   bool send_rest() override { return send_dirty({}); }
   Rest name_rest() override;
 
  private:
   bool send_dirty(const std::function<bool()>& ends_early);
-  void end_first_round();
   // For the fault forget-page: leaves one page out of every round. On the thread of any stream.
   void forget_page(PageRuns& runs);
 
@@ -58,7 +56,6 @@ class SourcePages final : public SourceMemory {
   SourceReports& reports_;
   const Settings settings_;
   std::vector<std::unique_ptr<RoundSender>> senders_;  // one a stream
-  std::optional<DirtyBitmap> unsent_;                  // until the first round has ended
   std::mutex forgetting_;
   std::optional<std::uint64_t> forgotten_page_;
   StreamGroup group_;

@@ -135,6 +135,8 @@ bool TransferSource::prepare_memory() {
   }
   SourcePages::Settings settings;
   settings.compress = order_.parameters.compression() == pb::COMPRESSION_ZSTD;
+  settings.working_set = {working_set_pages_of(order_.config),
+                          order_.config.pattern() == pb::PATTERN_SEQUENTIAL};
   settings.faults = route_.faults;
   settings.is_suspended = [this] { return interrupts_pass(); };
   settings.before_piece = [this] { pass_transfer_breakpoint(); };

@@ -79,6 +79,29 @@ TEST_F(DeepMigrationForecast, AgreesWithThirtyMigrationsOfRealMemory) {
   std::cout << close << " further forecasts were close to a limit.\n";
 }
 
+TEST_F(DeepMigrationForecast, KnowsAGuestThatHasWrittenLittleOfItsWorkingSet) {
+  up("--set MigrationLinkSpeed=16000000");
+  for (const std::string pattern : {"uniform", "hot-set", "sequential"}) {
+    start_guest(pattern, "--memory 64MiB --dirty-rate 4MiB/s --pattern " + pattern);
+    const json::object forecast =
+        object("migrate " + pattern + " --to node-2 --downtime-limit 2s --dry-run");
+    expect_agreement(forecast, migration_of(pattern, "--downtime-limit 2s"));
+  }
+}
+
+TEST_F(DeepMigrationForecast, KnowsThreeOtherMigrationsOnTheLink) {
+  up("--set MigrationLinkSpeed=32000000 --set MaximumParallelMigrations=4");
+  object("vm create a --memory 24MiB --owner node-1 --start");
+  object("vm create b --memory 64MiB --owner node-1 --start");
+  object("vm create c --memory 96MiB --owner node-3 --start");
+  start_guest("web", "--memory 48MiB --working-set 16MiB --dirty-rate 8MiB/s");
+  for (const std::string other : {"a", "b", "c"})
+    object("migrate " + other + " --to node-2 --no-wait");
+  const json::object forecast = object("migrate web --to node-2 --downtime-limit 2s --dry-run");
+  EXPECT_EQ(number_in(forecast, "other_migrations"), 3u);
+  expect_agreement(forecast, migration_of("web", "--downtime-limit 2s"));
+}
+
 TEST_F(DeepMigrationForecast, AHeldLinkOrAFrozenTargetOnlyAddsItsDuration) {
   up();
   int number = 0;

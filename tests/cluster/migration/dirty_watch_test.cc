@@ -52,6 +52,23 @@ TEST(DirtyWatch, SeesASmallWorkingSetInALargeMemory) {
   expect_as_it_is(config_of(pb::PATTERN_UNIFORM, 2048));
 }
 
+TEST(DirtyWatch, SeesTheWholeWorkingSetOfAGuestThatHasJustBooted) {
+  for (const auto pattern : {pb::PATTERN_UNIFORM, pb::PATTERN_HOT_SET, pb::PATTERN_SEQUENTIAL}) {
+    SCOPED_TRACE(pattern);
+    pb::VmConfig config = config_of(pattern);
+    config.set_dirty_bytes_per_second(2 * kMebibyte);
+    GuestModel guest(config, fresh_device_state(config, 1, 0, true));
+    DirtyWatch watch(working_set_pages_of(config));
+    for (Duration now = 0; now <= 3 * kSecond; now += kWatchInterval) {
+      watch.look(now, guest.state().write_counts);
+      guest.execute(kWatchInterval, ~std::uint64_t{0}, [](std::uint64_t, std::uint32_t) {});
+    }
+    const DirtyHabit seen = watch.habit(3 * kSecond).value();
+    EXPECT_EQ(seen.working_set_bytes(), config.working_set_bytes());
+    EXPECT_EQ(seen.is_sweep(), pattern == pb::PATTERN_SEQUENTIAL);
+  }
+}
+
 // It is seen to the page, and so is what it writes.
 void expect_sweep(const pb::VmConfig& config, std::uint64_t seed) {
   const DirtyHabit seen = WatchedGuest(config, seed).habit();
@@ -121,13 +138,13 @@ TEST(DirtyWatch, SaysNothingOfAGuestThatItHardlyKnows) {
   EXPECT_TRUE(watched.curve().is_empty());
 }
 
-TEST(DirtyCurve, GoesOnBehindItsEndAndNeverBeyondTheMemory) {
+TEST(DirtyCurve, GoesOnBehindItsEndAndNeverBeyondTheWorkingSet) {
   const DirtyModel guest{8 * kMebibyte, 32 * kMebibyte};
   std::vector<DirtySpread> seen;
   for (const Duration elapsed : {100 * kMillisecond, 500 * kMillisecond, kSecond, 2 * kSecond}) {
     seen.push_back({elapsed, {guest.dirty_bytes(elapsed)}});
   }
-  const DirtyCurve curve(seen, 8 * kMebibyte, 24 * kMebibyte);
+  const DirtyCurve curve(seen, 24 * kMebibyte);
   expect_seen_near(curve.dirty_bytes(3 * kSecond), guest.dirty_bytes(3 * kSecond), 8);
   EXPECT_LE(curve.dirty_bytes(3600 * kSecond), 24 * kMebibyte);
 }

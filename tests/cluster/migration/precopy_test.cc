@@ -145,6 +145,23 @@ TEST(PrecopyRound, StreamsShareARoundAndEachPageHasOneStream) {
   }
 }
 
+TEST(PrecopyRound, ARangeKeepsEachPageOnItsStream) {
+  constexpr std::uint64_t kFirst = kStripePages + 9;
+  constexpr std::uint64_t kEnd = 4 * kStripePages + 77;
+  for (const std::uint32_t streams : {1u, 2u, 3u, 8u}) {
+    DirtyBitmap dirty(6 * kStripePages);
+    dirty.set_all();
+    for (std::uint32_t stream = 0; stream < streams; ++stream) {
+      PrecopyRound round(stream, streams, kFirst, kEnd);
+      for (PageRuns runs; round.take(dirty, 100 * kPageBytes, runs); runs.clear()) {
+        for (const std::uint64_t page : pages_in(runs)) EXPECT_EQ(stream_of(page, streams), stream);
+      }
+    }
+    for (std::uint64_t page = 0; page < dirty.pages(); ++page)
+      ASSERT_EQ(dirty.test(page), page < kFirst || page >= kEnd) << page << " with " << streams;
+  }
+}
+
 TEST(DirtyBitmap, NothingBehindTheEndIsTaken) {
   DirtyBitmap dirty(200);
   dirty.set_all();

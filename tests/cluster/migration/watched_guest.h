@@ -14,7 +14,7 @@ class WatchedGuest {
  public:
   // In the end it is where the guest of SimulatedPrecopy with this seed begins.
   WatchedGuest(const pb::VmConfig& config, std::uint64_t seed, Duration length = 5 * kSecond)
-      : length_(length), watch_(1) {
+      : length_(length), watch_(working_set_pages_of(config)) {
     const std::uint64_t pages = working_set_pages_of(config);
     const std::uint64_t writes = bytes_in(length, config.dirty_bytes_per_second()) / kPageBytes;
     const std::uint64_t ends_at = SimulatedPrecopy::position_of(config, seed) / kPageBytes;

@@ -41,9 +41,9 @@ class PageStreams : public testing::Test {
   }
 
   // Sends everything that is dirty, and receives it.
-  void round() {
+  void round(const RoundSender::Hooks& hooks = {}) {
     std::thread receiving([this] { EXPECT_TRUE(receive_round()) << receiver->fault().what; });
-    EXPECT_EQ(rounds->send_round({}), Io::kDone);
+    EXPECT_EQ(rounds->send_round(hooks), Io::kDone);
     EXPECT_EQ(sender->send_header({FrameType::kRoundEnd}), Io::kDone);
     receiving.join();
   }
@@ -114,28 +114,44 @@ class PageStreams : public testing::Test {
   std::optional<PageReceiver> receiver;
 };
 
-TEST_F(PageStreams, TheFirstRoundSendsEachPageOnceAndThoseWrittenLatelyLastBehindTheWriter) {
-  for (std::uint64_t page = 8; page < 24; ++page) write(page, std::byte{1});
-  write(15, std::byte{2});
-  DirtyBitmap unsent(source.pages());
-  unsent.set_all();
-  std::vector<std::uint64_t> order;
-  RoundSender::Hooks hooks;
-  hooks.edit = [&order](const PageRuns& piece) {
-    for (const PageRun& run : piece.runs) {
-      for (std::uint64_t i = 0; i < run.count; ++i) order.push_back(run.first + i);
-    }
-  };
-  std::thread receiving([this] { EXPECT_TRUE(receive_round()) << receiver->fault().what; });
-  EXPECT_EQ(rounds->send_first_round(unsent, hooks), Io::kDone);
-  EXPECT_EQ(sender->send_header({FrameType::kRoundEnd}), Io::kDone);
-  receiving.join();
-  ASSERT_EQ(order.size(), source.pages());
-  EXPECT_EQ(
-      std::vector(order.end() - 16, order.end()),
-      (std::vector<std::uint64_t>{13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 8, 9, 10, 11, 12}));
-  EXPECT_EQ(unsent.count() + source.dirty().count(), 0u);
-  EXPECT_EQ(std::memcmp(source.page(0), target.page(0), source.pages() * kPageBytes), 0);
+class RoundOrder : public PageStreams {
+ protected:
+  using Order = std::vector<std::uint64_t>;
+  static constexpr std::uint64_t kWorkingSetPages = 8;
+
+  void begin_transfer(bool is_sequential) {
+    rounds.emplace(*sender, *link, source,
+                   RoundSender::Place{.working_set = {kWorkingSetPages, is_sequential}});
+  }
+
+  // Sends all pages, and returns the last ones.
+  Order end_of_round_after_write_to(std::uint64_t page) {
+    write(page, std::byte{1});
+    source.dirty().set_all();
+    Order order;
+    RoundSender::Hooks hooks;
+    hooks.edit = [&order](const PageRuns& piece) {
+      for (const PageRun& run : piece.runs) {
+        for (std::uint64_t i = 0; i < run.count; ++i) order.push_back(run.first + i);
+      }
+    };
+    round(hooks);
+    EXPECT_EQ(order.size(), source.pages());
+    EXPECT_EQ(source.dirty().count(), 0u);
+    expect_same();
+    return {order.end() - kWorkingSetPages, order.end()};
+  }
+};
+
+TEST_F(RoundOrder, TheWholeWorkingSetGoesLastWhereverARandomGuestHasWritten) {
+  begin_transfer(false);
+  EXPECT_EQ(end_of_round_after_write_to(5), (Order{0, 1, 2, 3, 4, 5, 6, 7}));
+}
+
+TEST_F(RoundOrder, EveryRoundBeginsWhereTheFirstOneFollowedASequentialGuest) {
+  begin_transfer(true);
+  EXPECT_EQ(end_of_round_after_write_to(5), (Order{4, 5, 6, 7, 0, 1, 2, 3}));
+  EXPECT_EQ(end_of_round_after_write_to(2), (Order{4, 5, 6, 7, 0, 1, 2, 3}));
 }
 
 TEST_F(PageStreams, ZeroPagesAreSaidAndNotSent) {

@@ -68,7 +68,7 @@ std::optional<DirtyHabit> Guest::measured_habit() const {
                                              bytes_in(window, habit.steps_per_second()));
     }
   }
-  return DirtyHabit::watched({std::move(samples), bytes, config_.memory_bytes()});
+  return DirtyHabit::watched({std::move(samples), bytes});
 }
 
 void Guest::track_dirty(std::uint64_t grown_bytes) {

@@ -143,8 +143,6 @@ Course on_processes(const Case& drawn) {
   vm.parameters = parameters_of(drawn);
   one.order(vm.want(pb::GUEST_RUNNING));
   one.await(pb::CONDITION_RUNNING);
-  // The source finds the working set by the pages that the guest has written.
-  one.await_that([&] { return one.hypervisor().live(vm.name).counter() > 3; });
   TransferReport converged;
   const TransferReport checked = node::migrate(one, 1, two, 2, vm, &converged);
   EXPECT_EQ(checked.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << checked.error;
