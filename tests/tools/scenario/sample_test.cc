@@ -59,6 +59,21 @@ TEST_F(PolledSample, NoGuestExecutesWithoutAProcess) {
   EXPECT_FALSE(executes_after(0));
 }
 
+TEST_F(PolledSample, AGuestDoesNotSurviveAQuickRestartOfItsNode) {
+  auto state = std::make_shared<ClusterState>();
+  state->put(web_);
+  sample_.state = state;
+  sample_.nodes[2].service = 1;
+  sample_.live["web"].emplace().set_has_guest(true);
+  sample_.live["web"]->set_executing(true);
+  Sample::Node polled = sample_.node(2);
+  sample_.set_node(2, polled);
+  EXPECT_TRUE(executes_after(0));
+  polled.service = 2;
+  sample_.set_node(2, polled);
+  EXPECT_FALSE(sample_.executes(web_, {.executes = true}));
+}
+
 TEST_F(PolledSample, ASavedGuestDoesNotExecute) {
   web_.set_state(static_cast<std::uint32_t>(VmState::kSaved));
   EXPECT_FALSE(executes_after(0));

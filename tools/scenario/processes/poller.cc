@@ -23,9 +23,10 @@ std::optional<json::object> object_from(Client& client, NodeId node, const std::
 
 Sample::Node status_from(Client& client, NodeId node) {
   Sample::Node seen;
-  const auto process = process_of_node(client.directory(), node_name(node));
-  seen.status.is_running =
-      process && !is_stopped(*process) && runs_service(client.directory(), node);
+  const RunningProcesses running = client.directory().processes().value_or(RunningProcesses());
+  const auto process = process_among(client.directory(), running, node_name(node));
+  seen.service = computer_status(running, node).service;
+  seen.status.is_running = process && !is_stopped(*process) && seen.service;
   const auto status =
       seen.status.is_running ? object_from(client, node, "/v1/status") : std::nullopt;
   if (!status) return seen;
@@ -126,7 +127,7 @@ void Poller::poll_node(Client& client, NodeId node) {
   const Time asked_at = now();
   const Sample::Node seen = status_from(client, node);
   const std::lock_guard lock(mutex_);
-  sample_.nodes[node] = seen;
+  sample_.set_node(node, seen);
   status_asked_at_[node] = asked_at;
   status_polled_.notify_all();
 }

@@ -1,8 +1,20 @@
 #include "tools/scenario/processes/sample.h"
 
+#include <utility>
+
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::cli {
+
+void Sample::set_node(NodeId id, const Node& polled) {
+  Node& known = nodes.try_emplace(id, polled).first->second;
+  if (std::exchange(known, polled).service == polled.service || !state) return;
+  for (const pb::Vm* vm : state->groups_on(id)) {
+    if (vm->is_unclustered()) continue;
+    live.erase(vm->name());
+    last_executed_at.erase(guest_name_of(*vm));
+  }
+}
 
 Sample::Node Sample::node(NodeId id) const {
   const auto found = nodes.find(id);

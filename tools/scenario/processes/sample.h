@@ -24,8 +24,12 @@ struct Sample {
     scenario::NodeStatus status;
     bool has_quorum = false;
     bool reaches_majority = false;
+    std::optional<std::uint32_t> service = {};  // This is the instance of the service, if it runs.
   };
 
+  // Clustered guests end with their node's service. If that has ended since the last poll, this
+  // forgets what showed them executing, however recent it is.
+  void set_node(NodeId id, const Node& polled);
   // Returns the defaults for an unknown node.
   Node node(NodeId id) const;
   NodeId leader() const;
