@@ -74,6 +74,21 @@ TEST_F(IgnoredLoss, AHostIsReportedOnceAndOnlyAfterTheClusterHadTimeToReact) {
   EXPECT_EQ(reports_within(), "group web is Online although its host node-1 is gone.");
 }
 
+TEST_F(IgnoredLoss, OnlyAVmThatWaitsForAnotherGroupMayStayOnlineForLonger) {
+  const std::string report = "group web is Online although its host node-1 is gone.";
+  const Duration usual = state_.detection_time() + state_.cluster().lease_bound_ns() + 8 * kSecond;
+  losses_.members = {1};
+  EXPECT_EQ(reports_within(usual), report);
+
+  vm_.set_name("db");
+  vm_.set_owner(2);
+  state_.put(vm_);
+  state_.put_property(ObjectKind::kGroup, "web", "ProviderNames", Value::multi_sz({"db"}));
+  checker_.restart();
+  EXPECT_EQ(reports_within(usual), "");
+  EXPECT_EQ(reports_within(10 * kSecond), report);
+}
+
 TEST_F(IgnoredLoss, TheVolumeOfAParentDiskCountsWhileTheGuestExecutes) {
   pb::Disk child;
   child.set_path(R"(C:\ClusterStorage\Volume1\child.vhdx)");

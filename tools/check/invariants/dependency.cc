@@ -11,6 +11,7 @@
 #include "cluster/state/disks.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/networks.h"
+#include "cluster/state/providers.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/volumes.h"
@@ -20,7 +21,7 @@ namespace {
 
 // After a loss is detected, a few Raft log entries carry it to its dependents.
 constexpr Duration kReactionTime = 3 * kSecond;
-// A VM whose failover waits for other groups keeps its state for this long, by design.
+// A VM whose restart has to wait keeps its state for this long, by design.
 constexpr Duration kUnmarkedWait = 10 * kSecond;
 // Fewer samples could be of separate losses.
 constexpr int kFewestSamples = 5;
@@ -127,9 +128,18 @@ class LossSurvey {
       if (group->is_unclustered() || is_owner_absent(state_, *group)) continue;
       if (group_state(state_, *group) != GroupState::kOnline) continue;
       add("group " + group->name() + " is Online", "its host " + node_name(node) + " is gone",
-          group->only_group() ? state_.detection_time()
-                              : state_.cluster().lease_bound_ns() + kUnmarkedWait);
+          group->only_group()
+              ? state_.detection_time()
+              : state_.cluster().lease_bound_ns() + (may_wait(*group) ? kUnmarkedWait : 0));
     }
+  }
+
+  // A VM waits for its providers. In a cold start, it also waits for its node and for VMs of a
+  // higher priority.
+  bool may_wait(const pb::Vm& vm) const {
+    const Incarnation stopped = state_.node(vm.owner())->cold_incarnation();
+    return (stopped != 0 && vm.owner_incarnation() <= stopped) ||
+           !groups_awaited_by(state_, vm.name()).empty();
   }
 
   void check_files(const pb::Vm& vm, bool is_executing) {
