@@ -35,13 +35,9 @@ class Chaos : public testing::TestWithParam<std::uint64_t> {};
 
 // A rule that was never put to the test, and an end of a migration that was never seen, prove
 // nothing.
-void expect_coverage(const Report& report) {
-  for (const std::string& label : gaps(report.coverage, report.evaluations).never_evaluated) {
-    const std::set<std::string> rare = {
-        "S18", "S21", "S26", "S27", "S28", "S29", "S30",
-        "S31", "S32", "S35", "S37", "S39", "L5"};  // need more seeds
-    EXPECT_TRUE(rare.contains(label)) << label;
-  }
+void expect_coverage(const Report& report, const std::set<std::string>& rare = {}) {
+  for (const std::string& label : gaps(report.coverage, report.evaluations).never_evaluated)
+    EXPECT_TRUE(rare.contains(label)) << label << " was never evaluated.";
   for (const char* end :
        {"migration Setup -> Data Transfer", "migration Data Transfer -> Move",
         "migration Move -> No Migration", "migration Data Transfer -> Canceled",
@@ -51,7 +47,10 @@ void expect_coverage(const Report& report) {
 }
 
 TEST_P(Chaos, BreaksNoInvariantAndReplays) {
-  expect_coverage(run_twice(GetParam() * kSeedsEach + 1, kSeedsEach));
+  // These invariants need more seeds. DeepChaos has no exception.
+  const std::set<std::string> rare = {"S18", "S21", "S26", "S27", "S28", "S29", "S30",
+                                      "S31", "S32", "S35", "S37", "S39", "L5"};
+  expect_coverage(run_twice(GetParam() * kSeedsEach + 1, kSeedsEach), rare);
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, Chaos, testing::Range<std::uint64_t>(0, 2));
