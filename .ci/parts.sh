@@ -1,4 +1,4 @@
-# What .ci/run and .ci/deep share: they run named parts, and report the result and the time of each.
+# Runs the parts that checks.sh defines, and reports the result and the time of each.
 # shellcheck shell=bash
 
 source "$(dirname "${BASH_SOURCE[0]}")/../tools/dev/lib.sh"
@@ -7,15 +7,6 @@ source "$root/tests/skips/allowed.sh"
 export FAILSIM_CMAKE_ARGS="${FAILSIM_CMAKE_ARGS:-} -DWERROR=ON"
 # A package that apt cannot install must fail the run, and not change what it tests.
 export FAILSIM_TOOLCHAIN=apt
-
-# Installs everything that a test would otherwise be skipped for. What cannot be installed fails this part.
-part_setup() {
-  "$root/tools/setup" tests
-  "$root/tools/setup" .ci
-  source "$root/tests/powershell/install.sh"
-  install_powershell "$root/build/release/tests/powershell/installed" >&2
-  install_pester "$root/build/release/tests/powershell/installed" >&2
-}
 
 # count_part NAME OUTPUT STATUS: sets `passed`, `failed` and `skipped`. A part that runs tests ends its output with
 # "N passed, N failed" or "N passed, N failed, N skipped"; any other part counts as one test. A skip counts as a
@@ -39,34 +30,78 @@ count_part() {
   printf '== failed in %s: skips that tests/skips/allowed.txt does not list\n%s\n' "$1" "$unlisted" >>"$logs/failed-tests.log"
 }
 
-# run_parts NAME...: calls the function part_NAME of each, even after one has failed. The report ends with the output
-# of every test that failed, the table of parts, and the sum "N passed, N failed".
-run_parts() {
-  local name output status passed failed skipped clock user system rows=() all_passed=0 all_failed=0
+# Prints the commit that is checked out, or nothing if a file differs from it or this is not a clone.
+unchanged_commit() {
+  local changes
+  [[ -e $root/.git ]] || return 0
+  changes=$(git -C "$root" status --porcelain) || return
+  [[ -n $changes ]] || git -C "$root" rev-parse HEAD
+}
+
+# run_part NAME: calls part_NAME, and writes "COMMIT PASSED FAILED SKIPPED SECONDS PROCESSOR_SECONDS" into its result
+# file. COMMIT is "none" unless the sources were those of one commit before and afterwards.
+run_part() {
+  local output=$logs/part-$1.log result=$logs/part-$1.result commit status passed failed skipped clock user system
   local TIMEFORMAT='%0R %0U %0S'
+  say "== $1"
+  rm -f "$result"
+  commit=$(unchanged_commit)
+  # The part is not called in a condition, where bash would ignore `set -e` inside it.
+  set +e
+  { time (set -e; "part_$1") </dev/null 2>&3 | tee "$output"; } 3>&2 2>"$logs/time"
+  status=$?
+  set -e
+  count_part "$1" "$output" "$status"
+  read -r clock user system <"$logs/time"
+  [[ -n $commit && $commit == "$(unchanged_commit)" ]] || commit=none
+  echo "$commit $passed $failed $skipped $clock $((user + system))" >"$result"
+  say "== $1: $passed passed, $failed failed, $skipped skipped, $clock s"
+}
+
+has_passed_on_this_commit() {
+  local commit failed
+  [[ -f $logs/part-$1.result ]] && read -r commit _ failed _ <"$logs/part-$1.result" &&
+    [[ $commit == "$(unchanged_commit)" && $failed == 0 ]]
+}
+
+# run_parts [--continue] NAME...: runs each part, even after one has failed. The report ends with the output of every
+# test that failed, the table of parts, and the sum "N passed, N failed".
+run_parts() {
+  local continues=false name remark passed failed skipped clock processor rows=() all_passed=0 all_failed=0 all_clock=0
+  if [[ $1 == --continue ]]; then continues=true && shift; fi
   mkdir -p "$logs"
   rm -f "$logs/failed-tests.log"
   for name in "$@"; do
-    say "== $name"
-    output=$logs/part-$name.log
-    # The part is not called in a condition, where bash would ignore `set -e` inside it.
-    set +e
-    { time (set -e; "part_$name") </dev/null 2>&3 | tee "$output"; } 3>&2 2>"$logs/time"
-    status=$?
-    set -e
-    count_part "$name" "$output" "$status"
-    read -r clock user system <"$logs/time"
-    rows+=("$(printf '%-14s %7d %7d %7d %7d s %9d s' "$name" "$passed" "$failed" "$skipped" "$clock" $((user + system)))")
-    say "== $name: $passed passed, $failed failed, $skipped skipped, $clock s"
-    all_passed=$((all_passed + passed)) all_failed=$((all_failed + failed))
+    remark=''
+    if $continues && has_passed_on_this_commit "$name"; then remark='  (earlier run)'; else run_part "$name"; fi
+    read -r _ passed failed skipped clock processor <"$logs/part-$name.result"
+    rows+=("$(printf '%-17s %7d %7d %7d %7d s %9d s' "$name" "$passed" "$failed" "$skipped" "$clock" "$processor")$remark")
+    all_passed=$((all_passed + passed)) all_failed=$((all_failed + failed)) all_clock=$((all_clock + clock))
   done
   if [[ -f $logs/failed-tests.log ]]; then
     cat "$logs/failed-tests.log"
     sed -n '/^== failed in /p' "$logs/failed-tests.log"
   fi
-  printf '%-14s %7s %7s %7s %9s %11s\n' part passed failed skipped clock processor
+  printf '%-17s %7s %7s %7s %9s %11s\n' part passed failed skipped clock processor
   printf '%s\n' "${rows[@]}"
-  printf '%-38s %7d s\n' all "$SECONDS"
+  printf '%-41s %7d s\n' all "$all_clock"
   echo "$all_passed passed, $all_failed failed"
   ((all_failed == 0))
+}
+
+# run_command_line "USUAL PARTS" WORD...: runs the parts that the words name, or the usual ones if they name none.
+run_command_line() {
+  local word options=() names=()
+  for word in "${@:2}"; do
+    if [[ $word == --continue ]]; then
+      [[ -n $(unchanged_commit) ]] || die "--continue needs a clone without uncommitted changes."
+      options=(--continue)
+    elif declare -F "part_$word" >/dev/null; then
+      names+=("$word")
+    else
+      die "there is no part \"$word\". The parts of this run are: $1."
+    fi
+  done
+  ((${#names[@]} > 0)) || read -ra names <<<"$1"
+  run_parts "${options[@]}" "${names[@]}"
 }

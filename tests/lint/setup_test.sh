@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks what tools/setup does on a system without apt. A mock replaces micromamba; `.ci/deep conda-forge` uses the real one.
+# Checks what tools/setup does on a system without apt. A mock replaces micromamba; `.ci/release conda-forge` uses the real one.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../../tools/dev/lib.sh"
 

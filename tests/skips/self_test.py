@@ -116,6 +116,46 @@ class InCi(Project):
             self.expect(failed, f"0 passed, {failed} failed", script=f"part_{part}() {{ run_tests p; }}; run_parts {part}")
 
 
+class Continuing(Project):
+    COMMIT = "git add --all; git -c user.name=test -c user.email=test@example.com commit --quiet --allow-empty --message test"
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.require("needs git")
+        self.write(".gitignore", "build")
+        self.shell(f"git init --quiet; {self.COMMIT}").check_returncode()
+
+    def parts_run(self, words: str, second: str = "true") -> list[str]:
+        self.ran = self.shell(f"part_one() {{ echo ran one; }}; part_two() {{ echo ran two; {second}; }}; "
+                              f"run_command_line 'one two' {words}")
+        return [line.split()[1] for line in self.ran.stdout.splitlines() if line.startswith("ran ")]
+
+    def test_only_failed_and_interrupted_parts_run_again(self) -> None:
+        for end in "false", "kill -KILL $$":
+            with self.subTest(end):
+                self.assertEqual(self.parts_run("", end), ["one", "two"])
+                self.assertEqual(self.parts_run("--continue"), ["two"])
+                self.assertRegex(self.ran.stdout, r"\none .*\(earlier run\)\ntwo .* s\nall .*\n2 passed, 0 failed\n$")
+
+    def test_a_result_counts_only_for_its_commit(self) -> None:
+        self.parts_run("")
+        self.shell(self.COMMIT).check_returncode()
+        self.assertEqual(self.parts_run("--continue", "touch changed"), ["one", "two"])
+        self.assertEqual(self.parts_run("--continue"), [])
+        self.assertIn("uncommitted changes", self.ran.stderr)
+        (self.folder / "changed").unlink()
+        self.assertEqual(self.parts_run("--continue"), ["two"])
+
+    def test_an_unknown_part_is_refused_before_any_runs(self) -> None:
+        self.assertEqual((self.parts_run("one three"), self.ran.returncode), ([], 1))
+
+    def test_every_part_belongs_to_one_run(self) -> None:
+        defined = self.shell("source .ci/checks.sh; compgen -A function part_").stdout.replace("part_", "").split()
+        self.write(".ci/checks.sh", 'run_command_line() { echo "$1"; }')
+        self.assertIn("test", defined)
+        self.assertCountEqual(self.shell(".ci/run; .ci/deep; .ci/release").stdout.split(), defined)
+
+
 class Names(Project):
     def test_dumps_and_addresses_are_rejected(self) -> None:
         names = ["A.B/1-byte object <01>", "A.B/0x55b989c504b4"]

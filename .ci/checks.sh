@@ -1,0 +1,121 @@
+# Every part of .ci/run, .ci/deep and .ci/release, as a function part_NAME. tests/README.md says what each one checks.
+# shellcheck shell=bash
+
+source "$(dirname "${BASH_SOURCE[0]}")/parts.sh"
+
+# Installs everything that a test would otherwise be skipped for. What cannot be installed fails this part.
+part_setup() {
+  "$root/tools/setup" tests
+  "$root/tools/setup" .ci
+  source "$root/tests/powershell/install.sh"
+  install_powershell "$root/build/release/tests/powershell/installed" >&2
+  install_pester "$root/build/release/tests/powershell/installed" >&2
+}
+
+part_lint() { "$root/.ci/lint"; }
+
+# The tests of the README, with the planted bugs among them.
+part_test() { "$root/tools/test"; }
+
+# Compiling for a sanitizer costs more than running most tests under it, so this build is not optimised and
+# contains only the engine. The long tests and the thread sanitizer are left to `.ci/deep sanitizers threads`.
+slow='^Deep|^Forecast\.IsRight|^NotConverging\.IsSaid|^Throttle\.OfRandom|^Remedies\.|^PowerCuts\.|OfLargeRows'
+slow+='|^VolumeFilesTest\.AJournalStaysBounded|^OrderFuzz\.HoldsForRandomChanges'
+slow+='|^Migration\.TwentyInARow|^Numbers/Streams\..*/[148]|^Places/CorruptedStream\..*/spliced|^Disk/PowerCut\.'
+slow+='|^Streams/SplicedMigration\.|^AStoreOpenedAgainAndAgain\.|TornAtAnyByte'
+slow+='|^Returning\.|^MigrationStory\.PagesHaveTheTime|^PostCopy\.(AConnectionThatBreaks|PagesThatAreGivenUp)|^HardwareFuzz\.'
+slow+='|RecoversFromAnyHistory'
+
+part_asan() {
+  build asan engine_tests
+  FAILSIM_RAFT_SEEDS=10 run_tests asan --label-regex engine --exclude-regex "$slow"
+}
+
+# test_shipped_build PRESET [CTEST ARGUMENT...]
+test_shipped_build() {
+  "$root/tools/setup" tests
+  "$root/tools/setup" .ci
+  build dist
+  run_tests "$@"
+}
+
+# deep_tests CTEST ARGUMENT...: runs those of the tests whose names begin with Deep that the arguments select.
+deep_tests() { test_shipped_build deep "$@"; }
+
+part_quick() { test_shipped_build dist; }
+part_seeds() { deep_tests --exclude-regex '^Deep/(Backends|Clients|Dashboard|PowerShell|Matrix\.|Migrations|Model\.|Endurance|Sweep\.)'; }
+# A scenario on real processes mostly waits, and uses about a third of a core.
+part_backends() { deep_tests --parallel 5 --tests-regex '^Deep/Backends'; }
+part_clients() { deep_tests --tests-regex '^Deep/(Clients|Dashboard|PowerShell)\.'; }
+part_matrix() { deep_tests --tests-regex '^Deep/Matrix\.'; }
+part_migrations() { deep_tests --tests-regex '^Deep/Migrations'; }
+part_model() { deep_tests --tests-regex '^Deep/Model\.'; }
+part_endurance() { deep_tests --tests-regex '^Deep/Endurance'; }
+part_sweep() { deep_tests --tests-regex '^Deep/Sweep\.' --exclude-regex mutants; }
+part_mutants() { deep_tests --tests-regex '^Deep/Sweep\.mutants'; }
+part_analyzer() { FAILSIM_ANALYZER_STEPS=22500 "$root/.ci/lint"; }
+
+build_sanitized() {
+  "$root/tools/setup" tests
+  "$root/tools/setup" .ci
+  FAILSIM_CMAKE_ARGS+=" -DFAILSIM_HOT_FLAGS=-O1" build asan "$@"
+}
+
+# Everything that runs without a cluster of processes. Sanitized code is many times slower, so it gets only the first
+# seeds and the scenarios of cancels.
+part_sanitizers() {
+  local long='^Deep|^Seeds/Chaos.*/[1-9]|^Nodes/ChaosOfSizes.*/[2-9]|^ChaosPlan\.|^ChaosOfOneSeed\.|^Explore\.'
+  long+='|^Campaign\.|^Model\.|^MatrixCases\.(AreTheSameTwice|EndAsDocumented)|Planted\.IsFound|WithTheMistake'
+  long+='|^NotConverging\.IsSaidIn(ThreeRoundsOfMost|FiveRounds)|^scenario\.([^c]|c[^a])'
+  build_sanitized
+  FAILSIM_RAFT_SEEDS=10 run_tests asan --exclude-regex "$long"
+}
+
+# A cluster survives a node that a sanitizer ends, so a test alone would not notice. The reports are checked, too.
+part_sanitized-cluster() {
+  local reports=$logs/sanitizer-reports failsim=("$root/build/asan/bin/failsim" --dir "$root/build/asan/crashed") status=0
+  build_sanitized e2e_test failsim-remote
+  rm -rf "$reports"
+  mkdir "$reports"
+  export ASAN_OPTIONS="log_path='$reports/report'" UBSAN_OPTIONS="log_path='$reports/report':print_stacktrace=1"
+
+  # A crash on purpose shows that the report of a node gets there.
+  "${failsim[@]}" up --detach --exit-with "$BASHPID"
+  kill -SEGV "$("${failsim[@]}" node show node-3 --output json | grep -oP '"pid":\K\d+')"
+  "${failsim[@]}" wait 'node(node-3).state != Up'
+  "${failsim[@]}" down --purge
+  grep -lZ 'AddressSanitizer: SEGV' "$reports"/* | xargs -0 rm
+
+  run_tests asan-cluster --label-regex e2e --tests-regex \
+    '^(BadInput|BrokenMigration|ClusterTest|Failpoints|Faults|Membership|Migration|PostCopy|Snapshot|StrangerTest)\.' ||
+    status=$?
+  if grep -rh '' "$reports" >&2; then die "the sanitizers have reported the errors above."; fi
+  return "$status"
+}
+
+part_threads() {
+  "$root/tools/setup" .ci
+  build tsan threads_tests
+  run_tests tsan
+}
+
+part_fuzz() { "$root/tools/fuzz" 1; }
+
+# The benchmarks still build and run. Their figures are not judged here.
+part_bench() {
+  local rows
+  rows=$("$root/tools/bench" startup writes --short --count 1 --output json)
+  grep -q '"value"' <<<"$rows"
+}
+
+# Another CMake project builds failsim with GCC from a Git URL, and the unit tests run on that build.
+part_fetch-content() { "$root/tests/shipped/fetch-content"; }
+part_debian13() { "$root/tools/on-debian" trixie bash -c 'tools/demo && tools/test'; }
+part_conda-forge() { "$root/tools/on-debian" --user bookworm bash -c 'tools/demo && tools/test'; }
+part_archive() { "$root/tests/shipped/archive"; }
+part_package() { "$root/tests/shipped/package"; }
+part_upgrade() { "$root/tests/shipped/upgrade" 990375aa && "$root/tests/shipped/upgrade" 1bf982ad; }
+part_images() { "$root/tests/shipped/images"; }
+part_slurm() { "$root/tests/shipped/slurm"; }
+part_kubernetes() { "$root/tests/shipped/kubernetes"; }
+part_ansible() { "$root/tests/shipped/ansible"; }
