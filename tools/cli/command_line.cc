@@ -96,6 +96,7 @@ class CommandLine {
   int run(int count, const char* const* words);
 
  private:
+  void declare_remaining();
   void declare_globals();
   void declare(const Verb& verb);
   void declare(CLI::App& app, const Argument& argument);
@@ -118,6 +119,7 @@ class CommandLine {
       nullptr};
   CLI::App root_{kProgramTitle, "failsim"};
   std::vector<DeclaredVerb> verbs_;
+  std::vector<const Verb*> undeclared_;  // the subcommands of commands that were not typed
   std::string directory_;
   std::string cluster_;
   std::string output_ = "text";
@@ -139,19 +141,30 @@ CommandLine::CommandLine(const std::vector<std::string>& typed) {
   for (const CommandGroup& group : command_groups()) {
     for (const std::string& command : group.commands) app_of(command)->group(group.title);
   }
-  const bool names_vms = names_vms_to_migrate(typed);
-  for (const Verb& verb : all_verbs()) {
-    if (!names_vms || !request::may_be_name_of_vm(verb.path)) declare(verb);
-  }
-  declare(help_verb_);
-  // Declaring the arguments of all commands would take a quarter of a short run.
+  // Declaring all subcommands and all arguments would take much of a short run.
   const auto is_typed = [&](const std::string& word) {
     return std::ranges::count(typed, word) > 0;
   };
+  const bool names_vms = names_vms_to_migrate(typed);
+  for (const Verb& verb : all_verbs()) {
+    if (names_vms && request::may_be_name_of_vm(verb.path)) continue;
+    const std::string command = verb.path.substr(0, verb.path.find(' '));
+    if (command == verb.path || is_typed(command) || is_typed("help")) {
+      declare(verb);
+    } else {
+      undeclared_.push_back(&verb);
+    }
+  }
+  declare(help_verb_);
   for (const auto& [verb, app] : verbs_) {
     if (!is_typed(app->get_name()) && !is_typed("help")) continue;
     for (const Argument& argument : verb->arguments) declare(*app, argument);
   }
+}
+
+// A suggestion for a mistyped word may be any subcommand.
+void CommandLine::declare_remaining() {
+  for (const Verb* verb : undeclared_) declare(*verb);
 }
 
 void CommandLine::declare_globals() {
@@ -365,6 +378,7 @@ int CommandLine::run(int count, const char* const* words) {
   try {
     root_.parse(count, words);
   } catch (const CLI::CallForHelp&) {
+    declare_remaining();
     std::cout << (named_verb(root_, count, words, false) == &root_ ? overview() : root_.help());
     return 0;
   } catch (const CLI::CallForVersion&) {
@@ -375,6 +389,7 @@ int CommandLine::run(int count, const char* const* words) {
       std::cerr << overview();
       return kExitUsage;
     }
+    declare_remaining();
     explain(error, count, words);
   }
   Context context(globals());
