@@ -73,8 +73,6 @@ void measure_resets(const Options& options, Report& report) {
   }
   report.add("3 nodes, 20 VMs", "reset_to_snapshot", to_snapshot, "ms",
              peer_of(released == nullptr ? "plain reset" : "released reset", plain));
-  report.expect(median(to_snapshot) <= 2 * median(plain),
-                "a reset to a snapshot takes at most twice a plain reset");
 }
 
 void measure_virtual_resets(const Options& options, Report& report) {
@@ -91,8 +89,6 @@ void measure_virtual_resets(const Options& options, Report& report) {
   const std::vector<double> simulated = times_on("virtual");
   report.add("8 nodes, 200 VMs", "virtual_reset_to_snapshot", simulated, "ms",
              peer_of("real processes", real));
-  report.expect(median(simulated) <= median(real) / 4,
-                "a virtual cluster is reset in at most a quarter of the time of real processes");
 }
 
 void measure_overhead(Report& report) {

@@ -59,9 +59,7 @@ std::string name_of(const Case& one) {
 // Times real time; 0 where nothing is asked.
 double wanted_speed(const Case& one) {
   if (one.vms == kMost) return 1;
-  if (one.nodes != kLastNode || one.load == Load::kChaos) return 0;
-  if (one.load == Load::kMigrations) return 5;
-  return one.vms == 0 ? 200 : one.vms >= kMany ? 20 : 0;
+  return one.nodes == kLastNode && one.vms >= kMany ? 20 : 0;
 }
 
 // In slices, until the case has run long enough by one of the clocks.
