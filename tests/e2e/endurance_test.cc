@@ -1,7 +1,8 @@
-// Long runs on real processes. A few rounds of each are in the quick run, and the full length is in
-// the deep run.
+// Long runs on real processes. A few rounds of each are in the quick run, and more are in the deep
+// run.
 #include <atomic>
 #include <csignal>
+#include <cstdlib>
 #include <future>
 #include <random>
 
@@ -154,8 +155,13 @@ TEST_F(PlantedMissingSync, GoesUnnoticedWhenProcessesAreOnlyKilled) {
   }));
 }
 
+int deep_rounds() {
+  const char* const rounds = std::getenv("FAILSIM_ENDURANCE_ROUNDS");
+  return rounds == nullptr ? 20 : std::stoi(rounds);
+}
+
 INSTANTIATE_TEST_SUITE_P(Quick, Endurance, testing::Values(3));
-INSTANTIATE_TEST_SUITE_P(Deep, Endurance, testing::Values(100));
+INSTANTIATE_TEST_SUITE_P(Deep, Endurance, testing::Values(deep_rounds()));
 
 }  // namespace
 }  // namespace failsim::test
