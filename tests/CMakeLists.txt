@@ -3,9 +3,9 @@ set(run_or_skip ${CMAKE_CURRENT_SOURCE_DIR}/skips/run-or-skip)
 # Without NO_PRETTY_VALUES, the name of a test would contain the bytes of its parameter.
 set(discovery DISCOVERY_TIMEOUT 60 NO_PRETTY_VALUES)
 
-# One executable per folder of the source tree; ctest still sees each test. The labels are set by a
-# file of their own: gtest_discover_tests cannot hand on a list, so a second label would be lost. Tests
-# of a COST begin before those of less, so that no long one is left to the end.
+# Adds a test program; ctest still sees each test. The labels are set by a file of their own:
+# gtest_discover_tests cannot hand on a list, so a second label would be lost. Tests of a COST begin
+# before those of less, so that no long one is left to the end.
 #
 # The target LABEL_tests builds the tests of a label. The sanitizers use "engine", which every test of the core,
 # the storage and the node has, and "threads".

@@ -14,6 +14,7 @@ add_executable(e2e_test
   failure_test.cc
   fault_test.cc
   fixture_test.cc
+  forecast_witness_test.cc
   found_in_use_test.cc
   host_clock_test.cc
   import_test.cc
@@ -23,6 +24,7 @@ add_executable(e2e_test
   machine_fault_test.cc
   maintenance_test.cc
   migration_fault_test.cc
+  migration_load_test.cc
   migration_test.cc
   model_round_trip_test.cc
   netns_test.cc
@@ -31,6 +33,7 @@ add_executable(e2e_test
   overlapping_stops_test.cc
   own_names_test.cc
   post_copy_test.cc
+  predicted_failover_test.cc
   program_time_test.cc
   property_test.cc
   quorum_test.cc
@@ -54,14 +57,17 @@ add_executable(e2e_test
   sweep_page_test.cc
   sweep_test.cc
   virtual_cluster_test.cc)
-target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib OpenSSL::SSL project_options GTest::gtest GTest::gtest_main)
+target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib whatif_trial OpenSSL::SSL project_options
+  GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>"
   FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   MISSING_SYNC_LIBRARY="$<TARGET_FILE:missing_sync>"
   OLD_STORES="${CMAKE_CURRENT_SOURCE_DIR}/stores")
 add_dependencies(e2e_test failsim failsim-node missing_sync)
-gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep/*:DeepRunClock.*"
-  PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
+gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep*" PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
+# The deep tests that this filter leaves out are registered below.
+gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "Deep*-Deep/*:DeepRunClock.*:DeepMigrationForecast.*"
+  PROPERTIES LABELS e2e TIMEOUT 600)
 add_test(NAME Deep/Endurance COMMAND e2e_test "--gtest_filter=Deep/Endurance.*")
 set_tests_properties(Deep/Endurance PROPERTIES LABELS e2e TIMEOUT 3600)
 add_test(NAME Deep/SpinningCommand COMMAND e2e_test "--gtest_filter=Deep/SpinningCommand.*")
@@ -82,15 +88,7 @@ endforeach()
 # The guest waits for each sync of its volume. On a disk, a slow sync would look like downtime, so the cluster is in memory.
 add_test(NAME Deep/Migrations COMMAND e2e_test "--gtest_filter=Deep/Migration*")
 set_tests_properties(Deep/Migrations PROPERTIES LABELS e2e TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT TMPDIR=/dev/shm)
-
-# This program has only deep tests.
-add_executable(e2e_deep_test ../tools/program.cc forecast_witness_test.cc migration_load_test.cc
-  predicted_failover_test.cc running_cluster.cc)
-target_link_libraries(e2e_deep_test PRIVATE failsim_cli volume_lib whatif_trial project_options GTest::gtest GTest::gtest_main)
-target_compile_definitions(e2e_deep_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
-add_dependencies(e2e_deep_test failsim failsim-node)
-gtest_discover_tests(e2e_deep_test ${discovery} TEST_FILTER "-DeepMigrationForecast.*" PROPERTIES LABELS e2e TIMEOUT 600)
-add_test(NAME Deep/Migrations.forecasts COMMAND e2e_deep_test "--gtest_filter=DeepMigrationForecast.*")
+add_test(NAME Deep/Migrations.forecasts COMMAND e2e_test "--gtest_filter=DeepMigrationForecast.*")
 set_tests_properties(Deep/Migrations.forecasts PROPERTIES LABELS e2e TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT TMPDIR=/dev/shm)
 
 add_subdirectory(dashboard)

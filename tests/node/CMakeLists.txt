@@ -1,3 +1,54 @@
-foreach(part model guard volume hypervisor runtime transport api faults)
-  add_subdirectory(${part})
-endforeach()
+add_subdirectory(model)
+add_subdirectory(hypervisor)
+
+# These folders share one program, so that the templates of Asio and Beast are compiled once.
+failsim_test(node_test
+  SOURCES
+    api/api_test.cc
+    api/arguments_test.cc
+    api/cluster_log_test.cc
+    api/dashboard_test.cc
+    api/declared_request_test.cc
+    api/encrypted_test.cc
+    api/fault_requests_test.cc
+    api/http_checks_test.cc
+    api/http_server_test.cc
+    api/job_properties_test.cc
+    api/migration_requests_test.cc
+    api/openapi_test.cc
+    api/render_test.cc
+    api/request_coalescer_test.cc
+    api/route_effects_test.cc
+    api/vm_list_test.cc
+    api/waiters_test.cc
+    api/wmi_routes_test.cc
+    faults/clock_drift_test.cc
+    faults/faulty_disk_test.cc
+    faults/faulty_links_test.cc
+    faults/faulty_volume_test.cc
+    faults/frame_queue_test.cc
+    faults/hypervisor_faults_test.cc
+    faults/node_faults_test.cc
+    faults/reach_test.cc
+    faults/switchboard_test.cc
+    guard/proof_test.cc
+    guard/secret_test.cc
+    runtime/action_journal_test.cc
+    runtime/boottime_timer_test.cc
+    runtime/live_queries_test.cc
+    runtime/node_files_test.cc
+    runtime/node_start_test.cc
+    runtime/outbox_test.cc
+    runtime/past_time_test.cc
+    runtime/recorder_test.cc
+    runtime/release_queue_test.cc
+    runtime/storage_writer_test.cc
+    runtime/system_calls_test.cc
+    runtime/unite_test.cc
+    transport/admission_test.cc
+    transport/peer_links_test.cc
+    volume/volume_client_test.cc
+    volume/volume_main_test.cc
+    ${PROJECT_SOURCE_DIR}/node/volume/volume_main.cc
+  LIBS node_lib cluster_client two_hypervisors volume_lib CLI11::CLI11 OpenSSL::SSL RocksDB::rocksdb-shared
+  LABELS unit threads)

@@ -1,11 +1,3 @@
-failsim_test(migration_vocabulary_test
-  SOURCES
-    job_test.cc
-    migration_state_test.cc
-  LIBS cluster
-  LABELS unit)
-
-failsim_test(handover_test SOURCES handover_test.cc LIBS invariants LABELS unit)
 failsim_test(precopy_test SOURCES precopy_test.cc LIBS cluster LABELS unit threads)
 failsim_test(precopy_policy_test
   SOURCES

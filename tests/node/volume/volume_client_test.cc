@@ -30,12 +30,12 @@
 namespace failsim::node {
 namespace {
 
-constexpr const char* kAddress = "127.0.0.1";
+constexpr const char* kVolumeAddress = "127.0.0.1";
 constexpr Epoch kEpoch{0, 5};
-const Secret kSecret{"of this cluster"};
+const Secret kVolumeSecret{"of this cluster"};
 
 std::string address_at(std::uint16_t port) {
-  return std::string(kAddress) + ":" + std::to_string(port);
+  return std::string(kVolumeAddress) + ":" + std::to_string(port);
 }
 
 // A volume whose process can be ended and started again on the same port.
@@ -48,7 +48,7 @@ class VolumeProcess {
 
   void start(std::uint16_t port) {
     volume_ = Volume::open(disk_).take();
-    auto opened = VolumeServer::open(*volume_, kAddress, port, kSecret);
+    auto opened = VolumeServer::open(*volume_, kVolumeAddress, port, kVolumeSecret);
     ASSERT_TRUE(opened.ok()) << opened.error().message;
     server_ = opened.take();
     port_ = server_->port();
@@ -113,7 +113,7 @@ std::future<pb::VolumeReply> ask(VolumeClient& client, pb::VolumeRequest request
 
 TEST(VolumeClient, IsAnsweredInTheOrderOfItsRequests) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   std::vector<std::uint64_t> answered;  // by the client's thread only, until stop()
   std::vector<std::uint64_t> asked;
   const auto note = [&](const pb::VolumeReply& reply) {
@@ -131,7 +131,7 @@ TEST(VolumeClient, IsAnsweredInTheOrderOfItsRequests) {
 
 TEST(VolumeClient, SavesAndReadsAStateInPieces) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   ask(client, register_request("web", kEpoch)).get();
   std::string state(2'500'000, '\0');
   for (std::size_t i = 0; i < state.size(); ++i) state[i] = static_cast<char>(i * 7 >> 3);
@@ -153,7 +153,7 @@ TEST(VolumeClient, SavesAndReadsAStateInPieces) {
 TEST(VolumeClient, WaitsForAVolumeThatComesLater) {
   VolumeProcess process;
   process.stop();
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   auto registered = ask(client, register_request("web", kEpoch));
   process.start(process.port());
   EXPECT_EQ(code_of(registered.get()), Code::kOk);
@@ -162,7 +162,7 @@ TEST(VolumeClient, WaitsForAVolumeThatComesLater) {
 // As guests do it: each has one count on its way, and only that one may come again.
 TEST(VolumeClient, GoesOnWhenTheVolumeIsStartedAgain) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   std::vector<std::string> guests;
   for (int i = 0; i < 50; ++i) guests.push_back("guest-" + std::to_string(i));
   for (const std::string& guest : guests) ask(client, register_request(guest, kEpoch)).get();
@@ -194,7 +194,7 @@ TEST(VolumeClient, GoesOnWhenTheVolumeIsStartedAgain) {
 TEST(VolumeClient, AnswersEverythingWhenItIsStopped) {
   VolumeProcess process;
   process.stop();
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   std::vector<std::future<pb::VolumeReply>> answers;
   for (int i = 0; i < 10; ++i) answers.push_back(ask(client, register_request("web", kEpoch)));
   client.stop();
@@ -205,7 +205,7 @@ TEST(VolumeClient, AnswersEverythingWhenItIsStopped) {
 TEST(VolumeClient, RefusesMoreThanItsQueueHolds) {
   VolumeProcess process;
   process.stop();
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   std::vector<std::future<pb::VolumeReply>> answers;
   for (std::size_t i = 0; i < kVolumeUnansweredMax + 1; ++i) {
     answers.push_back(ask(client, register_request("web", kEpoch)));
@@ -219,7 +219,7 @@ TEST(VolumeClient, RefusesMoreThanItsQueueHolds) {
 
 TEST(VolumeClient, CanBeAskedFromItsCallbacks) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   std::promise<void> done;
   std::function<void(const pb::VolumeReply&)> next = [&](const pb::VolumeReply& reply) {
     if (reply.last_counter() == 100) return done.set_value();
@@ -232,7 +232,7 @@ TEST(VolumeClient, CanBeAskedFromItsCallbacks) {
 TEST(VolumeClient, TellsNothingToAStrangerInThePlaceOfTheVolume) {
   std::uint16_t port = 0;
   const FileDescriptor listener = listen_at(port);
-  VolumeClient client(kAddress, port, kSecret);
+  VolumeClient client(kVolumeAddress, port, kVolumeSecret);
   auto registered = ask(client, register_request("web", kEpoch));
   for (const char* lie : {"", "x"}) {  // it says nothing, and is asked anew; then something wrong
     const FileDescriptor caller(::accept(listener.get(), nullptr, nullptr));
@@ -245,25 +245,25 @@ TEST(VolumeClient, TellsNothingToAStrangerInThePlaceOfTheVolume) {
 }
 
 TEST(VolumeClient, RefusesAnAddressThatIsNone) {
-  EXPECT_THROW(VolumeClient("localhost.", 1, kSecret), std::system_error);
+  EXPECT_THROW(VolumeClient("localhost.", 1, kVolumeSecret), std::system_error);
 }
 
 // A server that takes a request and goes away without an answer.
 TEST(VolumeClient, DoesNotRaiseTheRecoveryEpochTwice) {
   std::uint16_t port = 0;
   const FileDescriptor listener = listen_at(port);
-  VolumeClient client(kAddress, port, kSecret);
+  VolumeClient client(kVolumeAddress, port, kVolumeSecret);
   auto raised = ask(client, raise_request(0, 1));
   auto registered = ask(client, register_request("web", kEpoch));
   {
     const FileDescriptor connection(::accept(listener.get(), nullptr, nullptr));
-    prove_as_callee(connection.get(), kSecret, Service::kVolume, address_at(port));
+    prove_as_callee(connection.get(), kVolumeSecret, Service::kVolume, address_at(port));
     ASSERT_EQ(hear(connection.get(), 1).size(), 1u);
   }
   EXPECT_EQ(code_of(raised.get()), Code::kConnectionRefused);
 
   const FileDescriptor connection(::accept(listener.get(), nullptr, nullptr));
-  prove_as_callee(connection.get(), kSecret, Service::kVolume, address_at(port));
+  prove_as_callee(connection.get(), kVolumeSecret, Service::kVolume, address_at(port));
   VolumeFrames frames;
   std::optional<std::string_view> frame;
   char bytes[1000];
@@ -286,7 +286,7 @@ TEST(VolumeServer, ServesManyClientsAtOnce) {
   for (int guest = 0; guest < 16; ++guest) {
     guests.emplace_back([&, guest] {
       const std::string vm = "vm-" + std::to_string(guest);
-      VolumeClient client(kAddress, process.port(), kSecret);
+      VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
       ask(client, register_request(vm, kEpoch)).get();
       for (std::uint64_t counter = 1; counter <= 100; ++counter) {
         const auto reply = ask(client, append_request(vm, kEpoch, counter)).get();
@@ -307,18 +307,18 @@ TEST(VolumeServer, ClosesAConnectionThatSendsNonsenseAndServesTheOthers) {
   unreadable += "\xff\xff\xff\xff";
   for (const std::string& nonsense : {oversized, unreadable}) {
     const FileDescriptor stranger = connected_to(process.port());
-    prove_as_caller(stranger.get(), kSecret, Service::kVolume, address_at(process.port()));
+    prove_as_caller(stranger.get(), kVolumeSecret, Service::kVolume, address_at(process.port()));
     say(stranger.get(), nonsense);
     EXPECT_EQ(hear(stranger.get(), 1), "");
   }
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   EXPECT_EQ(code_of(ask(client, register_request("web", kEpoch)).get()), Code::kOk);
 }
 
 // One frame of a stranger could take the disk of every VM away.
 TEST(VolumeServer, DoesNotHearWhoDoesNotKnowTheSecret) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   ask(client, register_request("web", kEpoch)).get();
   const FileDescriptor stranger = connected_to(process.port());
   say(stranger.get(), encode_volume_frame(register_request("web", Epoch{0, 99})));
@@ -328,7 +328,7 @@ TEST(VolumeServer, DoesNotHearWhoDoesNotKnowTheSecret) {
 
 TEST(VolumeServer, EndsWhenTheDiskFailsAndSaysSoToItsClients) {
   VolumeProcess process;
-  VolumeClient client(kAddress, process.port(), kSecret);
+  VolumeClient client(kVolumeAddress, process.port(), kVolumeSecret);
   ask(client, register_request("web", kEpoch)).get();
   process.stop();
   process.disk().power_off_after(1);
@@ -343,12 +343,12 @@ TEST(VolumeServer, NamesAPortInUse) {
   VolumeProcess process;
   VolumeMemory disk;
   const auto volume = Volume::open(disk).take();
-  const auto second = VolumeServer::open(*volume, kAddress, process.port(), kSecret);
+  const auto second = VolumeServer::open(*volume, kVolumeAddress, process.port(), kVolumeSecret);
   ASSERT_FALSE(second.ok());
   EXPECT_EQ(second.error().code, Code::kAlreadyExists);
   EXPECT_NE(second.error().message.find(std::to_string(process.port())), std::string::npos);
-  EXPECT_FALSE(VolumeServer::open(*volume, "300.1.1.1", 1, kSecret).ok());
-  EXPECT_FALSE(VolumeServer::open(*volume, "0.0.0.0", 0, kSecret).ok());
+  EXPECT_FALSE(VolumeServer::open(*volume, "300.1.1.1", 1, kVolumeSecret).ok());
+  EXPECT_FALSE(VolumeServer::open(*volume, "0.0.0.0", 0, kVolumeSecret).ok());
 }
 
 TEST(VolumeFrames, ComeBackHoweverTheStreamIsCut) {

@@ -4,12 +4,7 @@ failsim_test(explore_unit_test
   LABELS unit)
 
 failsim_test(explore_test
-  SOURCES explore_test.cc
-  LIBS explore
-  LABELS sim)
-
-failsim_test(chaos_test
-  SOURCES chaos_test.cc event_sentences_test.cc
+  SOURCES chaos_test.cc event_sentences_test.cc explore_test.cc
   LIBS explore
   LABELS sim)
 

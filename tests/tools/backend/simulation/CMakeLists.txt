@@ -9,6 +9,7 @@ failsim_test(sim_test
     crowd_test.cc
     failover_test.cc
     failpoint_test.cc
+    false_detection_test.cc
     forecast_witness_test.cc
     heartbeat_settings_test.cc
     idle_test.cc
@@ -24,15 +25,8 @@ failsim_test(sim_test
     property_test.cc
     target_storage_test.cc
     unclustered_test.cc
-  LIBS story
-  LABELS sim)
-
-# Hours under the load of the benchmarks.
-failsim_test(false_detection_test
-  SOURCES
-    false_detection_test.cc
     ${PROJECT_SOURCE_DIR}/tools/dev/benchmark/busy_world.cc
-  LIBS sim
+  LIBS story
   LABELS sim)
 
 # Real pages beside virtual time: takes as long as its migrations do.

@@ -1,10 +1,6 @@
 # Histories, their judge, and reports.
 failsim_test(report_test
-  SOURCES history_test.cc judge_test.cc report_test.cc
-  LIBS report explore story
-  LABELS unit)
-failsim_test(history_fuzz_test
-  SOURCES history_fuzz_test.cc ${PROJECT_SOURCE_DIR}/tests/fuzz/history_fuzz.cc
+  SOURCES history_fuzz_test.cc history_test.cc judge_test.cc report_test.cc ${PROJECT_SOURCE_DIR}/tests/fuzz/history_fuzz.cc
   LIBS report explore story
   LABELS unit)
 

@@ -1,4 +1,0 @@
-failsim_test(request_test
-  SOURCES typed_test.cc
-  LIBS cluster
-  LABELS unit)
