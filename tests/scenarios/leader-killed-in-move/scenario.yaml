@@ -2,9 +2,9 @@ failsim: 1
 nodes: 3
 leader: node-3
 vms:
-  web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
+  web: {memory: 16MiB, owner: node-1, dirty-rate: 16MiB/s, working-set: 4MiB}
 steps:
-  - do: migrate web --to node-2 --bandwidth 4MiB/s --downtime-limit 2s  # Move lasts a second
+  - do: migrate web --to node-2 --bandwidth 4MiB/s --downtime-limit 2s  # Move lasts most of a second
   - when: migration(web).state == Move
     fault: kill leader for=10s
   - expect: migration(web).result == Success and vm(web).executes_on == node-2

@@ -1,7 +1,7 @@
 failsim: 1
 nodes: 3
 vms:
-  web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
+  web: {memory: 16MiB, owner: node-1, dirty-rate: 16MiB/s, working-set: 4MiB}
 steps:
   - do: migrate web --to node-2 --bandwidth 4MiB/s --downtime-limit 2s
   - when: migration(web).state == Move

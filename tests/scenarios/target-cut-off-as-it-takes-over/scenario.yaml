@@ -3,10 +3,10 @@ nodes: 3
 leader: node-3
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 12}  # The lease must outlast a hold that ends late.
 vms:
-  web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
+  web: {memory: 16MiB, owner: node-1, dirty-rate: 16MiB/s, working-set: 4MiB}
 steps:
   - fault: failpoint target.complete.after-persist terms=1*cut(15s)
-  - do: migrate web --to node-2 --bandwidth 4MiB/s --downtime-limit 2s  # Move lasts a second
+  - do: migrate web --to node-2 --bandwidth 4MiB/s --downtime-limit 2s  # Move lasts most of a second
   - when: migration(web).state == Move
     do: node pause node-2 --drain
   - when: vm(web).owner == node-2
