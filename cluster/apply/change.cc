@@ -324,6 +324,15 @@ void Change::begin(pb::Vm& vm, VmMethod method, TaskId task) {
   enter_step(vm, plan, 0);
 }
 
+namespace {
+
+void end_online_time(Change& change, pb::Vm& vm) {
+  close_undo_disks(change, vm);
+  vm.clear_online_since_ns();
+}
+
+}  // namespace
+
 void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
   assert(number < plan.steps.size());
   const Step& step = plan.steps[number];
@@ -344,6 +353,9 @@ void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
     begin_boot(vm);
     make_well(vm);
     vm.clear_grown_bytes();
+    // A VM that fails over or is reset boots without having been TurnedOff.
+    if (version() >= ApplyVersion::kWitnesses && state_of(vm) == VmState::kTurningOn)
+      end_online_time(*this, vm);
   }
   // A guest that is gone before its time is over cannot fail to be.
   if (vm.operation().has_wait()) vm.mutable_operation()->clear_failure();
@@ -363,8 +375,7 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
   vm.set_state(static_cast<std::uint32_t>(plan.final_state));
   const bool is_online =
       plan.final_state == VmState::kRunning || plan.final_state == VmState::kPaused;
-  if (!is_online) close_undo_disks(*this, vm);
-  if (!is_online) vm.clear_online_since_ns();
+  if (!is_online) end_online_time(*this, vm);
   if (is_online && vm.online_since_ns() == 0 && version() >= ApplyVersion::kResources) {
     vm.set_online_since_ns(state_.policy_time());
   }
