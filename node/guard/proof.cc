@@ -1,28 +1,31 @@
 #include "node/guard/proof.h"
 
 #include <array>
+#include <cerrno>
 #include <cstring>
 #include <memory>
 #include <stdexcept>
+#include <system_error>
 #include <utility>
 
 #include <boost/endian/conversion.hpp>
 #include <openssl/core_names.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
-#include <openssl/rand.h>
+#include <unistd.h>
 
 namespace failsim::node {
 namespace {
 
 constexpr std::size_t kSealBytes = 16;
 
+// Setting up OpenSSL's generator would take a tenth of a short command.
 std::string nonce() {
-  std::array<unsigned char, kNonceBytes> bytes;
-  if (RAND_bytes(bytes.data(), bytes.size()) != 1) {
-    throw std::runtime_error("OpenSSL cannot generate random numbers.");
+  std::string bytes(kNonceBytes, '\0');
+  if (::getentropy(bytes.data(), bytes.size()) != 0) {
+    throw std::system_error(errno, std::generic_category(), "getentropy");
   }
-  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+  return bytes;
 }
 
 // HMAC-SHA-256. To find the algorithm and take the key costs ten times what a heartbeat's bytes do,
