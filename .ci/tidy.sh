@@ -20,11 +20,13 @@ unit_of() {
   case $1 in
     tests/fuzz/*.cc) echo "${1%.cc}" ;;
     cluster/*) echo cluster ;;
-    tools/windows/cmdlet_generator/*) echo "${1%/*}" ;;
+    tools/windows/cmdlet_generator/* | tools/analysis/sweep/program/preload/*) echo "${1%/*}" ;;
     node/http/web_socket.*) echo "${1%.*}" ;;
-    node/api/* | node/faults/* | node/http/* | node/loop/* | node/runtime/*) echo node ;;
-    tests/cluster/* | tests/node/* | tests/tools/* | node/model/*) cut -d / -f 1,2 <<<"$1" ;;
-    tools/check/* | tools/cli/* | tools/scenario/* | tools/windows/*) cut -d / -f 1,2 <<<"$1" ;;
+    node/model/*) echo node/model ;;
+    node/*) echo node ;;
+    tests/cluster/* | tests/node/* | tests/tools/*) cut -d / -f 1,2 <<<"$1" ;;
+    tools/analysis/sweep/* | tools/analysis/whatif/*) cut -d / -f 1-3 <<<"$1" ;;
+    tools/backend/* | tools/check/* | tools/cli/* | tools/scenario/* | tools/windows/*) cut -d / -f 1,2 <<<"$1" ;;
     *) echo "${1%/*}" ;;
   esac
 }
@@ -61,7 +63,8 @@ prepare_tidy() {
   done
 
   # Every unit gets the definitions of all targets; the value of a string does not matter.
-  { printf '%s\n' -std=c++20 -I. -isystem "$tidy_folder/generated" -Wno-deprecated-declarations
+  { printf '%s\n' -std=c++20 -I. -isystem "$tidy_folder/generated" -Wno-deprecated-declarations \
+      -Wreserved-identifier
     grep -oP ' \K-D\w+(=\S+)?' "$tidy_folder/compile_commands.json" | sed -E 's/=.*".*/="text"/' | sort -u
   } >"$tidy_folder/flags"
   { git grep -hE '^#include <[a-z_]+>' -- '*.cc' '*.h' | grep -oE '^#include <[a-z_]+>' | sort -u
@@ -79,7 +82,6 @@ prepare_tidy() {
   } | sha256sum)
   rm -f "$tidy_folder/libraries.pch"
   export tidy_folder tidy_cache tidy_version tidy_steps tidy_headers tidy_context
-  export GLIBC_TUNABLES=glibc.malloc.hugetlb=1  # Clang is faster with huge pages.
   export -f tidy
 }
 
@@ -101,7 +103,9 @@ tidy() {
       "clang++-$tidy_version" "${flags[@]}" -fpch-instantiate-templates -Xclang -setup-static-analyzer \
         -x c++-header "$tidy_folder/libraries.h" -o "$tidy_folder/libraries.pch"
   ) 9>"$tidy_folder/lock" || return
-  "clang-tidy-$tidy_version" --quiet --warnings-as-errors='*' --header-filter="$tidy_headers" "$1" -- \
+  # Clang is faster with this allocator and with huge pages.
+  LD_PRELOAD=libmimalloc.so.2 MIMALLOC_LARGE_OS_PAGES=1 \
+    "clang-tidy-$tidy_version" --quiet --warnings-as-errors='*' --header-filter="$tidy_headers" "$1" -- \
     "${flags[@]}" -include-pch "$tidy_folder/libraries.pch" -Xclang -analyzer-config -Xclang "max-nodes=$tidy_steps" &&
     touch "$passed"
 }

@@ -102,14 +102,14 @@ FAILSIM_REPLACEMENT int poll(pollfd* files, nfds_t count, int milliseconds) {
   return ppoll(files, count, &duration, nullptr);
 }
 
-// NOLINTNEXTLINE(bugprone-reserved-identifier): _FORTIFY_SOURCE gives poll() this name.
+// NOLINTNEXTLINE(clang-diagnostic-reserved-identifier): _FORTIFY_SOURCE renames poll() so.
 FAILSIM_REPLACEMENT int __poll_chk(pollfd* files, nfds_t count, int milliseconds,
                                    std::size_t bytes) {
   if (bytes / sizeof *files < count) __builtin_trap();
   return poll(files, count, milliseconds);
 }
 
-// NOLINTNEXTLINE(bugprone-reserved-identifier): _FORTIFY_SOURCE gives ppoll() this name.
+// NOLINTNEXTLINE(clang-diagnostic-reserved-identifier): _FORTIFY_SOURCE renames ppoll() so.
 FAILSIM_REPLACEMENT int __ppoll_chk(pollfd* files, nfds_t count, const timespec* duration,
                                     const sigset_t* mask, std::size_t bytes) {
   if (bytes / sizeof *files < count) __builtin_trap();
