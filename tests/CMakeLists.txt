@@ -35,24 +35,29 @@ endfunction()
 
 # These files take minutes, so the deep run has them on both backends.
 set(long_client_tests
-  Clients.ansible Clients.computer_state Clients.documents Clients.model Clients.provisioning Clients.shell Clients.ssh
+  Clients.ansible Clients.computer_state Clients.documents Clients.provisioning Clients.shell Clients.ssh
   PowerShell.CommandTime PowerShell.Computer PowerShell.Configuration PowerShell.Export PowerShell.Host PowerShell.HostNetwork
   PowerShell.Provisioning PowerShell.Realistic PowerShell.Scripts)
+
+# The quick run has these files on both backends.
+set(quick_on_processes Clients.wsman PowerShell.Cmdlets)
 
 # Adds one file of a suite of clients, which the script `run` of the current folder runs on a cluster of its own: a
 # virtual cluster in the quick run, and real processes in the deep run. `run` limits the time of each test in the file.
 function(failsim_client_test name file)
   set(virtual ${name})
+  set(processes Deep/${name})
   if(name IN_LIST long_client_tests)
     set(virtual Deep/${name}.virtual)
+  elseif(name IN_LIST quick_on_processes)
+    set(processes ${name}.processes)
   endif()
-  foreach(test ${virtual} Deep/${name})
-    add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+  foreach(backend virtual processes)
+    add_test(NAME ${${backend}} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
       ${PROJECT_BINARY_DIR}/tests/powershell/installed ${file})
-    set_tests_properties(${test} PROPERTIES LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+    set_tests_properties(${${backend}} PROPERTIES
+      LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT TEST_BACKEND=${backend})
   endforeach()
-  set_tests_properties(${virtual} PROPERTIES ENVIRONMENT TEST_BACKEND=virtual)
-  set_tests_properties(Deep/${name} PROPERTIES ENVIRONMENT TEST_BACKEND=processes)
 endfunction()
 
 foreach(part planted lint model cluster skips storage node scenarios tools tools/python e2e powershell clients examples docs fuzz)

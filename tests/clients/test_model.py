@@ -174,23 +174,33 @@ def test_ws_management_shows_what_wmi_does(lab, model):
         assert shown == [list(texts_of_json(one)) for one in wmi_instances(lab, of)], of["wmi"]
 
 
+def objects_shown(lab, calls):
+    """Returns the rows of each call of Write-Object. One PowerShell makes all calls, because it starts slowly."""
+    lines = lab.script(AS_JSON + "\n".join(f"Write-Object {arguments}" for arguments in calls))
+    assert calls and len(lines) == len(calls)
+    return map(json.loads, lines)
+
+
 def test_get_ciminstance_shows_what_wmi_does(lab, model, powershell):
-    for of in filter(lambda one: one["wmi"], model):
-        space = of["wmi_namespace"].replace("virtualization/", "HyperVCluster/")
-        shown = lab.script(f"{AS_JSON} Write-Object (Get-CimInstance {of['wmi']} -Namespace {space})")
-        assert json.loads(shown[0]) == wmi_instances(lab, of), of["wmi"]
+    classes = [of for of in model if of["wmi"]]
+    calls = [f"(Get-CimInstance {of['wmi']} -Namespace {of['wmi_namespace'].replace('virtualization/', 'HyperVCluster/')})"
+             for of in classes]
+    for of, shown in zip(classes, objects_shown(lab, calls)):
+        assert shown == wmi_instances(lab, of), of["wmi"]
 
 
 def test_the_cmdlets_show_what_http_does(lab, model, powershell):
+    calls, expected = [], {}
     for of in filter(lambda one: one["cmdlet"], model):
         members = {one["cmdlet"]: one["name"] for one in named(of["properties"], "cmdlet")}
         rows = lab.http("GET", "/v1/objects/" + of["name"])
         members.update({member: name for member, name in (("Name", "name"), ("VMName", "vm"))
                         if name in rows[0] and (name == "name" or of["cmdlet"].startswith(("VM", "Hard")))})
         cmdlet = CMDLETS.get(of["cmdlet"], (VMS + " | " if of["cmdlet"].startswith("VM") else "") + "Get-" + of["cmdlet"])
-        shown = json.loads(lab.script(f"{AS_JSON} Write-Object ({cmdlet}) {', '.join(members)}")[0])
-        expected = [{member: plain(row[name]) for member, name in members.items()} for row in rows]
-        assert sorted(shown, key=in_order) == sorted(expected, key=in_order), of["name"]
+        calls.append(f"({cmdlet}) {', '.join(members)}")
+        expected[of["name"]] = [{member: plain(row[name]) for member, name in members.items()} for row in rows]
+    for (name, rows), shown in zip(expected.items(), objects_shown(lab, calls), strict=True):
+        assert sorted(shown, key=in_order) == sorted(rows, key=in_order), name
 
 
 def test_the_enumerations_of_the_cmdlets_have_the_values_of_the_model(lab, model, powershell):

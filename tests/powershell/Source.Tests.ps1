@@ -46,10 +46,15 @@ Describe 'Source' {
             $written.Where({ -not $manual.Contains("``$_``") }) | Should -BeNullOrEmpty
         }
 
-        # Without help, the synopsis is the syntax of the cmdlet.
+        # Get-Help shows what the parser finds, but takes much longer.
         It 'has help for every cmdlet' {
-            $listed.Where({ (Get-Help $_ -Category Function).Synopsis -cnotmatch '(?s)^[A-Z]\w+[ ,].*\.\z' }) |
-                Should -BeNullOrEmpty
+            function Get-Synopsis([string] $Name) {
+                "$($functions[$Name].ScriptBlock.Ast.GetHelpContent()?.Synopsis)".Trim()
+            }
+            $listed.Where({ (Get-Synopsis $_) -cnotmatch '(?s)^[A-Z]\w+[ ,].*\.\z' }) | Should -BeNullOrEmpty
+            foreach ($name in $listed[0, -1]) {
+                (Get-Help $name -Category Function).Synopsis | Should -BeExactly (Get-Synopsis $name)
+            }
         }
 
         It 'has no cmdlet that the tests do not name' {
