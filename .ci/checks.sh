@@ -1,4 +1,5 @@
 # Every part of .ci/run, .ci/deep and .ci/release, as a function part_NAME. tests/README.md says what each one checks.
+# A function build_for_NAME runs earlier, in the background, so it cannot build `release` or `dist`, which parts build.
 # shellcheck shell=bash
 
 source "$(dirname "${BASH_SOURCE[0]}")/parts.sh"
@@ -18,7 +19,7 @@ part_lint() { "$root/.ci/lint"; }
 part_test() { "$root/tools/test"; }
 
 # Compiling for a sanitizer costs more than running most tests under it, so this build is not optimised and
-# contains only the engine. The long tests and the thread sanitizer are left to `.ci/deep sanitizers threads`.
+# contains only the engine. The long tests are left to `.ci/deep sanitizers`.
 slow='^Deep|^Forecast\.IsRight|^NotConverging\.IsSaid|^Throttle\.OfRandom|^Remedies\.|^PowerCuts\.|OfLargeRows'
 slow+='|^VolumeFilesTest\.AJournalStaysBounded|^OrderFuzz\.HoldsForRandomChanges'
 slow+='|^Migration\.TwentyInARow|^Numbers/Streams\..*/[148]|^Places/CorruptedStream\..*/spliced|^Disk/PowerCut\.'
@@ -26,16 +27,22 @@ slow+='|^Streams/SplicedMigration\.|^AStoreOpenedAgainAndAgain\.|TornAtAnyByte'
 slow+='|^Returning\.|^MigrationStory\.PagesHaveTheTime|^PostCopy\.(AConnectionThatBreaks|PagesThatAreGivenUp)|^HardwareFuzz\.'
 slow+='|RecoversFromAnyHistory'
 
-part_asan() {
-  build asan engine_tests
-  FAILSIM_RAFT_SEEDS=10 run_tests asan --label-regex engine --exclude-regex "$slow"
+# build_tests PRESET [TARGET...]
+build_tests() {
+  "$root/tools/setup" tests
+  "$root/tools/setup" .ci
+  build "$@"
 }
+
+build_for_asan() { build_tests asan engine_tests; }
+part_asan() { FAILSIM_RAFT_SEEDS=10 run_tests asan --label-regex engine --exclude-regex "$slow"; }
+
+build_for_threads() { build_tests tsan threads_tests; }
+part_threads() { run_tests tsan; }
 
 # test_shipped_build PRESET [CTEST ARGUMENT...]
 test_shipped_build() {
-  "$root/tools/setup" tests
-  "$root/tools/setup" .ci
-  build dist
+  build_tests dist
   run_tests "$@"
 }
 
@@ -55,11 +62,7 @@ part_sweep() { deep_tests --tests-regex '^Deep/Sweep\.' --exclude-regex mutants;
 part_mutants() { deep_tests --tests-regex '^Deep/Sweep\.mutants'; }
 part_analyzer() { FAILSIM_ANALYZER_STEPS=22500 "$root/.ci/lint"; }
 
-build_sanitized() {
-  "$root/tools/setup" tests
-  "$root/tools/setup" .ci
-  FAILSIM_CMAKE_ARGS+=" -DFAILSIM_HOT_FLAGS=-O1" build asan "$@"
-}
+build_for_sanitizers() { build_tests asan-deep; }
 
 # Everything that runs without a cluster of processes. Sanitized code is many times slower, so it gets only the first
 # seeds and the scenarios of cancels.
@@ -67,14 +70,15 @@ part_sanitizers() {
   local long='^Deep|^Seeds/Chaos.*/[1-9]|^Nodes/ChaosOfSizes.*/[2-9]|^ChaosPlan\.|^ChaosOfOneSeed\.|^Explore\.'
   long+='|^Campaign\.|^Model\.|^MatrixCases\.(AreTheSameTwice|EndAsDocumented)|Planted\.IsFound|WithTheMistake'
   long+='|^NotConverging\.IsSaidIn(ThreeRoundsOfMost|FiveRounds)|^scenario\.([^c]|c[^a])'
-  build_sanitized
-  FAILSIM_RAFT_SEEDS=10 run_tests asan --exclude-regex "$long"
+  FAILSIM_RAFT_SEEDS=10 run_tests asan-deep --exclude-regex "$long"
 }
+
+build_for_sanitized-cluster() { build_tests asan-deep e2e_test failsim-remote; }
 
 # A cluster survives a node that a sanitizer ends, so a test alone would not notice. The reports are checked, too.
 part_sanitized-cluster() {
-  local reports=$logs/sanitizer-reports failsim=("$root/build/asan/bin/failsim" --dir "$root/build/asan/crashed") status=0
-  build_sanitized e2e_test failsim-remote
+  local reports=$logs/sanitizer-reports folder=$root/build/asan-deep status=0
+  local failsim=("$folder/bin/failsim" --dir "$folder/crashed")
   rm -rf "$reports"
   mkdir "$reports"
   export ASAN_OPTIONS="log_path='$reports/report'" UBSAN_OPTIONS="log_path='$reports/report':print_stacktrace=1"
@@ -93,13 +97,11 @@ part_sanitized-cluster() {
   return "$status"
 }
 
-part_threads() {
-  "$root/tools/setup" .ci
-  build tsan threads_tests
-  run_tests tsan
+build_for_fuzz() {
+  "$root/tools/setup" tests/fuzz
+  build fuzz fuzzers
 }
-
-part_fuzz() { "$root/tools/fuzz" 1; }
+part_fuzz() { "$root/tools/fuzz" "$((12 * TEST_REPEAT))s"; }
 
 # The benchmarks still build and run. Their figures are not judged here.
 part_bench() {
@@ -108,14 +110,18 @@ part_bench() {
   grep -q '"value"' <<<"$rows"
 }
 
+releases=(990375aa 1bf982ad)
+build_for_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/build-release" "$release"; done; }
+part_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/upgrade" "$release"; done; }
+
+part_ansible() { "$root/tests/shipped/ansible"; }
+
 # Another CMake project builds failsim with GCC from a Git URL, and the unit tests run on that build.
 part_fetch-content() { "$root/tests/shipped/fetch-content"; }
 part_debian13() { "$root/tools/on-debian" trixie bash -c 'tools/demo && tools/test'; }
 part_conda-forge() { "$root/tools/on-debian" --user bookworm bash -c 'tools/demo && tools/test'; }
 part_archive() { "$root/tests/shipped/archive"; }
 part_package() { "$root/tests/shipped/package"; }
-part_upgrade() { "$root/tests/shipped/upgrade" 990375aa && "$root/tests/shipped/upgrade" 1bf982ad; }
 part_images() { "$root/tests/shipped/images"; }
 part_slurm() { "$root/tests/shipped/slurm"; }
 part_kubernetes() { "$root/tests/shipped/kubernetes"; }
-part_ansible() { "$root/tests/shipped/ansible"; }

@@ -156,8 +156,8 @@ TEST_F(PlantedMissingSync, GoesUnnoticedWhenProcessesAreOnlyKilled) {
 }
 
 int deep_rounds() {
-  const char* const rounds = std::getenv("FAILSIM_ENDURANCE_ROUNDS");
-  return rounds == nullptr ? 20 : std::stoi(rounds);
+  const char* const repeat = std::getenv("TEST_REPEAT");
+  return 20 * (repeat == nullptr ? 1 : std::stoi(repeat));
 }
 
 INSTANTIATE_TEST_SUITE_P(Quick, Endurance, testing::Values(3));

@@ -3,9 +3,12 @@
 Each program has one bug, which the sweep must find, and a corrected twin, which must pass.
 
   sweeps.py quick NAME...   tries only the case that shows the bug
-  sweeps.py whole NAME...   tries every case and `failsim run`, and repeats each finding ten times
+  sweeps.py whole NAME...   tries every case and `failsim run`, and replays each finding twice
+
+Of the slow programs, `whole` tries only a fifth of the other cases. TEST_REPEAT multiplies the fifths and the replays.
 """
 import json
+import os
 import shlex
 import subprocess
 import sys
@@ -25,7 +28,9 @@ PROGRAMS = {
     "no-resume": ("--import vms.csv --script", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "overlap"),
     "next-node": (f"{PROCESSES} --winrm -- ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),
 }
-REPLAYS = 10
+SLOW = {"no-resume", "next-node"}
+REPEAT = int(os.environ.get("TEST_REPEAT", "1"))
+REPLAYS = 2 * REPEAT
 
 
 def sweep(line):
@@ -40,15 +45,25 @@ def not_passed(runs):
     return {case: run["problems"] for case, run in runs.items() if run["verdict"] != "pass"}
 
 
+def sweep_each(selections, words):
+    """Returns the highest exit code and the runs of one sweep for each selection of cases."""
+    results = [sweep(f"failsim fault sweep {selection} {words}") for selection in selections]
+    return max(code for code, _ in results), {case: run for _, runs in results for case, run in runs.items()}
+
+
 def check_program(name, is_whole):
     options, file, case, check = PROGRAMS[name]
-    cases = "--jobs 2" if is_whole else f"--only {case}"
-    line = f"failsim fault sweep {cases} {options} "
+    if not is_whole:
+        selections = [f"--only {case}"]
+    elif name in SLOW and REPEAT < 5:
+        selections = [f"--only {case}"] + [f"--jobs 2 --shard {shard + 1}/5" for shard in range(REPEAT)]
+    else:
+        selections = ["--jobs 2"]
 
-    code, runs = sweep(line + file)
+    code, runs = sweep_each(selections, f"{options} {file}")
     assert code == 1 and runs[case]["check"] == check, not_passed(runs)
     assert all(run["verdict"] != "inconclusive" for run in runs.values()), not_passed(runs)
-    twin_code, twin_runs = sweep(line + file.replace(".", "-fixed."))
+    twin_code, twin_runs = sweep_each(selections, f"{options} {file.replace('.', '-fixed.')}")
     assert twin_code == 0 and case in twin_runs, not_passed(twin_runs)
     print(f"{name}: {len(not_passed(runs))} of {len(runs)} runs fail; all {len(twin_runs)} of the twin pass", flush=True)
     if not is_whole:

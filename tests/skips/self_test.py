@@ -1,12 +1,15 @@
 """self_test.py SAMPLE_PROGRAM: runs the scripts of tools/test and CI on a small project whose tests skip."""
 import json
+import os
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
 SAMPLE = shlex.quote(sys.argv[1])
@@ -116,6 +119,24 @@ class InCi(Project):
             self.expect(failed, f"0 passed, {failed} failed", script=f"part_{part}() {{ run_tests p; }}; run_parts {part}")
 
 
+class Builds(Project):
+    def test_a_build_runs_beside_earlier_parts_and_before_its_own(self) -> None:
+        self.expect(0, "2 passed, 0 failed", script="""mkfifo pipe; part_one() { read -r _ <pipe; }
+            build_for_two() { echo >pipe; chrt --pid "$BASHPID" >policy; }
+            part_two() { grep SCHED_IDLE policy; }; run_parts one two""")
+
+    def test_a_failed_build_fails_only_its_part(self) -> None:
+        output = self.expect(1, "1 passed, 1 failed", script="""build_for_one() { false; true; }; part_one() { echo ran; }
+            build_for_two() { true; }; part_two() { true; }; run_parts one two""")
+        self.assertRegex(output, r"^part .*\none +0 +1 .*\ntwo +1 +0 ")
+
+    def test_an_interrupted_run_ends_its_builds(self) -> None:
+        ran = self.shell("""mkfifo pipe never; part_one() { read -r _ <pipe; kill "$$"; }; part_two() { true; }
+            build_for_two() { flock held -c 'echo >pipe; cat never'; }; run_parts one two""")
+        self.assertEqual(ran.returncode, -signal.SIGTERM)
+        self.shell("flock --timeout 60 held true").check_returncode()
+
+
 class Continuing(Project):
     COMMIT = "git add --all; git -c user.name=test -c user.email=test@example.com commit --quiet --allow-empty --message test"
 
@@ -145,6 +166,11 @@ class Continuing(Project):
         self.assertIn("uncommitted changes", self.ran.stderr)
         (self.folder / "changed").unlink()
         self.assertEqual(self.parts_run("--continue"), ["two"])
+
+    def test_a_result_does_not_count_for_more_repetitions(self) -> None:
+        for repeat, expected in (2, ["one", "two"]), (1, []), (3, ["one", "two"]):
+            with mock.patch.dict(os.environ, TEST_REPEAT=str(repeat)):
+                self.assertEqual(self.parts_run("--continue"), expected)
 
     def test_an_unknown_part_is_refused_before_any_runs(self) -> None:
         self.assertEqual((self.parts_run("one three"), self.ran.returncode), ([], 1))
