@@ -80,6 +80,17 @@ class Endurance : public QuickDetectionTest, public testing::WithParamInterface<
     EXPECT_TRUE(poll_until_true([&] { return acknowledgements_ > before + 1; }));
   }
 
+  // Lost messages can take a second node Down for a moment. The cluster then needs the vote of the
+  // first, and refuses to evict it.
+  void evict(const std::string& name) {
+    Outcome outcome;
+    poll_until_true([&] {
+      outcome = run("node evict " + name);
+      return outcome.err.find(code_name(Code::kInvalidState)) == std::string::npos;
+    });
+    EXPECT_EQ(outcome.exit, 0) << outcome.err;
+  }
+
   // Cuts the power while writes are being acknowledged, and waits until they are again.
   void power_cycle(const std::string& target) {
     may_all_be_down_ = true;
@@ -106,7 +117,7 @@ TEST_P(Endurance, ANodeIsReplacedAgainAndAgainUnderFaults) {
     object(random_() % 2 == 0 ? "node kill " + leaving : "fault inject freeze " + leaving);
     wait_for_node(leaving, "Down");
     EXPECT_TRUE(until([&] { return owner("web") != leaving; }));
-    object("node evict " + leaving);
+    evict(leaving);
     EXPECT_EQ(run("fault heal --all").exit, 0);
     object("node add " + leaving);
     wait_for_node(leaving, "Up");
