@@ -104,7 +104,7 @@ def measure_start(home):
     figure("PowerShell", "bare start, median of 7", bare, "ms")
     figure("PowerShell", "from up to the first answer", first / bare, "bare starts")
     figure("PowerShell", "importing both modules", imported / bare - 1, "bare starts")
-    figure("PowerShell", f"importing them against {RELEASE}", (imported - bare) / (released - bare), "times", 1)
+    figure("PowerShell", f"importing them against {RELEASE}", (imported - bare) / (released - bare), "times")
 
 
 with tempfile.TemporaryDirectory() as home:

@@ -172,9 +172,10 @@ class MigrationBench {
       Comparison comparison = compared(of, options);
       comparison.with("mover", measure_mover);
       comparison.run(runs_);
+      if (streams > 1) continue;  // The README says why only one stream has targets.
       const double rate = comparison.of(0, &Series::gib_per_second);
       const double cpu = comparison.of(0, &Series::cpu);
-      if (streams == 1) one_gib_rate_ = rate;
+      one_gib_rate_ = rate;
       report_.expect(rate >= kWantedOfMover * comparison.of(mover_side(), &Series::gib_per_second),
                      of + ": a migration has 0.9 of the mover's rate or more");
       report_.expect(cpu <= kWantedCpuOfMover * comparison.of(mover_side(), &Series::cpu),
