@@ -60,7 +60,8 @@ enum class ApplyVersion : std::uint32_t {
   // is busy. The outage of a failed guest begins at the failure, and a migration that has ended
   // records a later restart of its lost guest. A VM records that its memory failed verification.
   // A move can fail because its target lacks storage, even after a live migration has completed.
-  // The progress of a migration is the share of its memory that has arrived.
+  // The progress of a migration is the share of its memory that has arrived. A provider's start
+  // delay counts from its latest boot.
   kWitnesses = 13,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kWitnesses;
