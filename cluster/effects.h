@@ -27,6 +27,7 @@
 #include "cluster/proto/message.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/vm/machine_kind.h"
+#include "cluster/vm/pause_rules.h"
 
 namespace failsim {
 
@@ -58,17 +59,17 @@ struct GuestReport {
   std::uint32_t task_result = 0;  // VMTaskResult of a failure
   std::string error;              // one sentence, for CONDITION_FAILED and CONDITION_IMAGE_LOST
   TaskId lease_change = 0;        // from the latest order that the hypervisor has performed
+  // The Cluster Shared Volume said this about the VM's guests when this one registered.
+  std::vector<pb::GuestPauses> history = {};
 };
 
-// A guest on this node does not execute although it is ordered to run. The hypervisor reports each
-// pause when it notices it, and again if it ends. It is only recorded, and never acted upon.
+// A guest on this node makes no progress although it should (vm/pause_meter.h). The hypervisor
+// reports each pause when it notices it, and again if it ends. It is only recorded.
 struct GuestPause {
   std::string vm;
   Epoch epoch;
   std::uint64_t boot_id = 0;
-  pb::Outage::Cause cause = pb::Outage::LEASE_EXPIRED;
-  Time since = 0;
-  Time until = 0;  // 0 = it has not ended
+  pb::Outage pause;
 };
 
 // A transfer on this node has reached this status. Reports of another attempt are dropped.
@@ -83,6 +84,7 @@ struct TransferReport {
   std::vector<pb::MigrationRound> rounds{};  // the newest, of a source
   bool post_copy = false;                    // a source that converged: the switch it wants
   std::uint32_t percent = 0;                 // a source's progress (migration/progress.h)
+  pb::Reason::Code failed_for = pb::Reason::OTHER;
 };
 
 // All batches up to this sequence are written (and synced where they had to be).
@@ -117,9 +119,9 @@ struct StorageProbed {
 // Only time has passed.
 struct Tick {};
 
-using Event =
-    std::variant<Tick, MessageReceived, ClientAsks, ClientReads, GuestReport, TransferReport,
-                 Persisted, StorageFailed, ProcessDied, Leaving, GuestPause, StorageProbed>;
+using Event = std::variant<Tick, MessageReceived, ClientAsks, ClientReads, GuestReport,
+                           TransferReport, Persisted, StorageFailed, ProcessDied, Leaving,
+                           GuestPause, StorageProbed, StorageSilence>;
 
 inline bool is_heartbeat(const Event& event) {
   const auto* received = std::get_if<MessageReceived>(&event);
@@ -163,6 +165,8 @@ struct GuestOrder {
   bool lacks_storage = false;
   // The node has lost quorum. A guest that has booted ends, and its image is reported as lost.
   bool is_terminated = false;
+  // The guest is wanted frozen although its VM should run, so the pause is measured.
+  std::optional<pb::Outage::Cause> held_for = {};
 };
 
 enum class TransferRole { kSource, kTarget };
@@ -208,6 +212,7 @@ struct Effects {
   std::vector<GuestOrder> guests;        // those whose desired state changed
   std::vector<TransferOrder> transfers;  // those whose desired stage changed
   std::optional<Time> lease_until;       // the new lease deadline of this node, when it changed
+  std::optional<PauseRules> pause_rules;  // They are handed over before the guests.
   std::vector<Fact> trace;
   std::vector<std::uint64_t> new_events;  // numbers of event records applied in this step
   // The world probes the Cluster Shared Volume at once, and delivers one StorageProbed when the
@@ -218,7 +223,7 @@ struct Effects {
   bool empty() const {
     return send_now.empty() && durable.empty() && after.empty() && guests.empty() &&
            transfers.empty() && !lease_until && trace.empty() && new_events.empty() &&
-           !probes_storage;
+           !probes_storage && !pause_rules;
   }
 };
 

@@ -20,8 +20,8 @@ class EffectsHash {
   std::uint64_t value() const { return hash_; }
 
   void add(const Effects& effects) {
-    const auto& [send_now, durable, sequence, after, guests, transfers, lease_until, trace,
-                 new_events, probes_storage] = effects;
+    const auto& [send_now, durable, sequence, after, guests, transfers, lease_until, pause_rules,
+                 trace, new_events, probes_storage] = effects;
     add_as_sent(send_now);
     add(durable);
     add(sequence);
@@ -29,6 +29,7 @@ class EffectsHash {
     add_all(guests);
     add_all(transfers);
     add_optional(lease_until);
+    if (pause_rules) add_each(pause_rules->origin_ns, pause_rules->wait_threshold);
     add_all(trace);
     add_all(new_events);
     if (probes_storage) add(probes_storage);
@@ -101,11 +102,13 @@ class EffectsHash {
 
   void add(const GuestOrder& order) {
     const auto& [vm, epoch, boot_id, want, origin, image_job, image_attempt, config, machine,
-                 is_deleted, is_unleased, lease_change, lacks_storage, is_terminated] = order;
+                 is_deleted, is_unleased, lease_change, lacks_storage, is_terminated, held_for] =
+        order;
     add_each(std::string_view(vm), epoch, boot_id, want, origin, image_job, image_attempt, config,
              machine.configuration_version, machine.processor_profile, is_deleted);
     if (is_unleased || lease_change != 0) add_each(is_unleased, lease_change);
     if (lacks_storage || is_terminated) add_each(true, lacks_storage, is_terminated);
+    if (held_for) add(*held_for);
   }
   void add(const TransferOrder& order) {
     const auto& [vm, job, attempt, role, stage, peer, epoch, boot_id, config, parameters,

@@ -15,6 +15,7 @@ add_library(storage STATIC
   redo_log.cc
   rocks_store.cc
   sync_ledger.cc
+  guest_history.cc
   volume.cc
   volume_files.cc
   volume_memory.cc

@@ -28,19 +28,20 @@ struct Encoder {
     to.mutable_client_reads()->set_token(event.token);
   }
   void operator()(const GuestReport& event) const {
-    const auto& [vm, epoch, boot_id, condition, task_result, error, lease_change] = event;
+    const auto& [vm, epoch, boot_id, condition, task_result, error, lease_change, history] = event;
     pb::RecordedEvent::GuestReport& report = *to.mutable_guest_report();
     report.set_vm(vm);
     set(*report.mutable_epoch(), epoch);
     report.set_boot_id(boot_id);
     report.set_condition(condition);
     report.set_lease_change(lease_change);
+    report.mutable_history()->Add(history.begin(), history.end());
     report.set_task_result(task_result);
     report.set_error(error);
   }
   void operator()(const TransferReport& event) const {
     const auto& [vm, job, attempt, status, task_result, error, statistics, rounds, post_copy,
-                 percent] = event;
+                 percent, failed_for] = event;
     pb::RecordedEvent::TransferReport& report = *to.mutable_transfer_report();
     report.set_vm(vm);
     report.set_job(job);
@@ -52,6 +53,7 @@ struct Encoder {
     report.mutable_rounds()->Add(rounds.begin(), rounds.end());
     report.set_post_copy(post_copy);
     report.set_percent(percent);
+    report.set_failed_for(failed_for);
   }
   void operator()(const Persisted& event) const {
     to.mutable_persisted()->set_sequence(event.sequence);
@@ -72,14 +74,15 @@ struct Encoder {
     to.mutable_storage_probed()->set_has_succeeded(event.has_succeeded);
   }
   void operator()(const GuestPause& event) const {
-    const auto& [vm, epoch, boot_id, cause, since, until] = event;
+    const auto& [vm, epoch, boot_id, measured] = event;
     pb::RecordedEvent::GuestPause& pause = *to.mutable_guest_pause();
     pause.set_vm(vm);
     set(*pause.mutable_epoch(), epoch);
     pause.set_boot_id(boot_id);
-    pause.set_cause(cause);
-    pause.set_since_ns(since);
-    pause.set_until_ns(until);
+    *pause.mutable_pause() = measured;
+  }
+  void operator()(const StorageSilence& event) const {
+    to.mutable_storage_silence()->set_since_ns(event.since_ns);
   }
 };
 
@@ -90,6 +93,7 @@ GuestReport decode(const pb::RecordedEvent::GuestReport& report) {
   event.boot_id = report.boot_id();
   event.condition = report.condition();
   event.lease_change = report.lease_change();
+  event.history.assign(report.history().begin(), report.history().end());
   event.task_result = report.task_result();
   event.error = report.error();
   return event;
@@ -97,7 +101,7 @@ GuestReport decode(const pb::RecordedEvent::GuestReport& report) {
 
 GuestPause decode(const pb::RecordedEvent::GuestPause& pause) {
   const Epoch epoch{pause.epoch().recovery(), pause.epoch().counter()};
-  return {pause.vm(), epoch, pause.boot_id(), pause.cause(), pause.since_ns(), pause.until_ns()};
+  return {pause.vm(), epoch, pause.boot_id(), pause.pause()};
 }
 
 TransferReport decode(const pb::RecordedEvent::TransferReport& report) {
@@ -112,6 +116,7 @@ TransferReport decode(const pb::RecordedEvent::TransferReport& report) {
   event.rounds.assign(report.rounds().begin(), report.rounds().end());
   event.post_copy = report.post_copy();
   event.percent = report.percent();
+  event.failed_for = report.failed_for();
   return event;
 }
 
@@ -150,6 +155,8 @@ std::optional<Event> decode_event(const pb::RecordedEvent& recorded) {
       return StorageProbed{recorded.storage_probed().has_succeeded()};
     case pb::RecordedEvent::kGuestPause:
       return decode(recorded.guest_pause());
+    case pb::RecordedEvent::kStorageSilence:
+      return StorageSilence{recorded.storage_silence().since_ns()};
     case pb::RecordedEvent::EVENT_NOT_SET:
       break;
   }

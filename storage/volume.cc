@@ -33,6 +33,12 @@ pb::JournalRecord record_of(const Epoch& epoch, std::uint64_t counter, std::uint
   return record;
 }
 
+pb::JournalRecord record_of(const Epoch& epoch, const pb::VolumeRequest::Append& append) {
+  pb::JournalRecord record = record_of(epoch, append.counter(), append.boot_id());
+  if (append.has_progress()) *record.mutable_progress() = append.progress();
+  return record;
+}
+
 // A name becomes part of file names, unchanged.
 bool is_valid_name(const std::string& name) {
   if (name.empty() || name.size() > kVolumeNameBytesMax || name[0] == '.') return false;
@@ -74,10 +80,19 @@ pb::VolumeReply Volume::handle_appends(const pb::VolumeRequest& first, std::uint
   pb::VolumeReply reply = perform(first);
   if (reply.code() == 0 && reply.last_counter() < last_counter) {
     VolumeVm& vm = contents_.vms.at(first.vm());
-    failure_ = disk_.append_range(
-        first.vm(), record_of(vm.epoch, vm.last_counter + 1, first.append().boot_id()),
-        last_counter);
-    if (!failure_) vm.last_counter = last_counter;
+    pb::JournalRecord record = record_of(vm.epoch, first.append());
+    record.set_counter(vm.last_counter + 1);
+    if (record.has_progress()) {
+      pb::GuestProgress& progress = *record.mutable_progress();
+      const auto later_writes = static_cast<std::int64_t>(last_counter - first.append().counter());
+      progress.set_time_ns(progress.time_ns() + later_writes * progress.interval_ns());
+      progress.clear_pauses();
+    }
+    failure_ = disk_.append_range(first.vm(), record, last_counter);
+    if (!failure_) {
+      vm.last_counter = last_counter;
+      add_to_history(record, vm.history);
+    }
     describe(vm, reply);
   }
   commit({&first, 1}, {&reply, 1});
@@ -170,6 +185,7 @@ pb::VolumeReply Volume::register_epoch(const pb::VolumeRequest& request, const E
     vm.epoch = epoch;
   }
   pb::VolumeReply reply;
+  reply.mutable_history()->Add(vm.history.begin(), vm.history.end());
   describe(vm, reply);
   return reply;
 }
@@ -186,9 +202,10 @@ pb::VolumeReply Volume::append(const pb::VolumeRequest& request, VolumeVm& vm) {
     return reply;
   }
   if (!repeated) {
-    const pb::JournalRecord record = record_of(vm.epoch, counter, request.append().boot_id());
+    const pb::JournalRecord record = record_of(vm.epoch, request.append());
     if (auto error = disk_.append(request.vm(), record)) return broken(*error);
     vm.last_counter = counter;
+    add_to_history(record, vm.history);
   }
   pb::VolumeReply reply;
   describe(vm, reply);

@@ -49,7 +49,8 @@ class Volume {
   // each, in the same order. When the disk fails, nothing of the batch is acknowledged.
   std::vector<pb::VolumeReply> handle_batch(const std::vector<pb::VolumeRequest>& requests);
   pb::VolumeReply handle(const pb::VolumeRequest& request);
-  // Performs the Append `first`, and the same for each later counter up to `last_counter`.
+  // Performs the Append `first`, and the same for each later counter up to `last_counter`, each one
+  // interval after the one before.
   pb::VolumeReply handle_appends(const pb::VolumeRequest& first, std::uint64_t last_counter);
 
   // A write failed: every request is refused with kWriteFault until the volume is opened again.

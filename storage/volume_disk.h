@@ -15,6 +15,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
+#include "storage/guest_history.h"
 #include "storage/proto/volume.pb.h"
 
 namespace failsim {
@@ -25,6 +26,7 @@ struct VolumeVm {
   std::uint64_t last_counter = 0;   // 0 = nothing appended yet
   std::uint64_t state_bytes = 0;    // size of the saved state; 0 = none
   std::uint64_t partial_bytes = 0;  // of a saved state still being written
+  GuestHistory history = {};
 };
 
 struct VolumeContents {

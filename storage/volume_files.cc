@@ -171,6 +171,7 @@ std::optional<Error> VolumeFiles::load_journal(const std::string& name, VolumeVm
       scan_journal(bytes.value().value_or(""), [&](const pb::JournalRecord& record) {
         if (record.counter() != 0) vm.last_counter = record.counter();
         vm.epoch = {record.epoch().recovery(), record.epoch().counter()};
+        add_to_history(record, vm.history);
       });
   if (scan.end != RecordsEnd::kWhole) return damaged_journal(path, scan);
   journal_bytes_[name] = scan.whole_bytes;

@@ -23,6 +23,7 @@ Result<VolumeContents> VolumeMemory::load() {
       if (line.counter == 0) vm.epoch = line.epoch;
       if (line.counter != 0) vm.last_counter = line.last_counter;
     }
+    vm.history = files.history;
     vm.state_bytes = files.state.size();
     vm.partial_bytes = files.partial.size();
     contents.vms.emplace(name, vm);
@@ -31,7 +32,7 @@ Result<VolumeContents> VolumeMemory::load() {
 }
 
 std::optional<Error> VolumeMemory::append(const std::string& vm, const pb::JournalRecord& record) {
-  return change({Kind::kAppend, vm, line_of(record), 0, {}});
+  return change({Kind::kAppend, vm, line_of(record), 0, {}, record});
 }
 
 std::optional<Error> VolumeMemory::append_range(const std::string& vm,
@@ -39,7 +40,7 @@ std::optional<Error> VolumeMemory::append_range(const std::string& vm,
                                                 std::uint64_t last_counter) {
   Line line = line_of(first);
   line.last_counter = last_counter;
-  return change({Kind::kAppend, vm, line, 0, {}});
+  return change({Kind::kAppend, vm, line, 0, {}, first});
 }
 
 std::optional<Error> VolumeMemory::write_partial(const std::string& vm, std::uint64_t offset,
@@ -119,6 +120,7 @@ void VolumeMemory::perform(const Change& change, Image& image) {
   switch (change.kind) {
     case Kind::kAppend:
       extend(files.journal, change.line);
+      add_to_history(change.record, files.history);
       break;
     case Kind::kWritePartial:
       files.partial.resize(change.number);

@@ -51,6 +51,7 @@ class VolumeMemory : public VolumeDisk {
     std::vector<Line> journal;
     std::string state;
     std::string partial;
+    GuestHistory history = {};
   };
   struct Image {
     std::uint64_t recovery_epoch = 0;
@@ -63,6 +64,7 @@ class VolumeMemory : public VolumeDisk {
     Line line;                 // kAppend, kReset
     std::uint64_t number = 0;  // kWritePartial: the offset; kRecoveryEpoch: the epoch
     std::string data;
+    pb::JournalRecord record = {};  // kAppend
   };
 
   static Line line_of(const pb::JournalRecord& record);

@@ -75,6 +75,8 @@ void perform(Change& change, const pb::Request& request) {
   if (change.version() >= ApplyVersion::kOutages) {
     if (const auto error = unmet_need_of(change.state(), request)) return change.refuse(*error);
   }
+  if (const pb::Node* host = change.state().node(change.command().unacknowledged_by()))
+    return change.refuse(not_acknowledged_by(*host));
   if (auto error = unregistered_refusal(change.state(), request)) return change.refuse(*error);
   switch (is_known ? request.body_case() : pb::Request::BODY_NOT_SET) {
     case pb::Request::kCreateVm:
@@ -433,6 +435,12 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
       break;
     case pb::Command::kRecordPauses:
       apply_record_pauses(change, command.record_pauses());
+      break;
+    case pb::Command::kQuorumGap:
+      apply_quorum_gap(change, command.quorum_gap());
+      break;
+    case pb::Command::kStorageSeen:
+      apply_storage_seen(change, command.storage_seen());
       break;
     case pb::Command::kEndLeaseChange:
       apply_end_lease_change(change, command.end_lease_change());

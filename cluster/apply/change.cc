@@ -79,7 +79,7 @@ void Change::add(pb::EventRecord record) {
   cluster.set_last_event(cluster.last_event() + 1);
   record.set_number(cluster.last_event());
   record.set_wall_time_ns(wall_time());
-  complete_context(record, command_);
+  complete_context(record, command_, state_);
   if (version() >= ApplyVersion::kOutages) {
     pb::LogData data = log_data_of(state_, record, command_);
     if (data.ByteSizeLong() != 0) *record.mutable_log_data() = std::move(data);
@@ -151,7 +151,7 @@ void Change::put(pb::Resource resource) {
   state_.put(std::move(resource));
 }
 
-void Change::turn(pb::Resource& resource, pb::ResourceState to, std::string_view reason) {
+void Change::turn(pb::Resource& resource, pb::ResourceState to, const Why& reason) {
   const pb::ResourceState from = resource.state();
   resource.set_state(to);
   resource.set_turn(resource.turn() + 1);
@@ -162,7 +162,7 @@ void Change::turn(pb::Resource& resource, pb::ResourceState to, std::string_view
       .named("from", from)
       .named("to", to)
       .text("group", resource.group())
-      .text("reason", reason);
+      .reason(reason);
 }
 
 void Change::lose_resources(const pb::Vm& group) {
@@ -202,7 +202,7 @@ void Change::forget_failures(pb::Vm& group) {
   }
 }
 
-void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
+void Change::give(pb::Vm& vm, const pb::Node& to, const Why& reason) {
   const NodeId from = vm.owner();
   const bool is_same_process = from == to.id() && vm.owner_incarnation() == to.incarnation();
   if (!is_same_process) lose_resources(vm);
@@ -224,7 +224,7 @@ void Change::give(pb::Vm& vm, const pb::Node& to, std::string_view reason) {
       .text("from", state_.names().node(from))
       .text("to", to.name())
       .text("epoch", to_string(epoch_of(vm.epoch())))
-      .text("reason", reason);
+      .reason(reason);
 }
 
 void Change::begin_boot(pb::Vm& vm) {
@@ -244,6 +244,7 @@ TaskId Change::create_task(std::string_view kind, std::string object) {
   task.set_kind(std::string(kind));
   task.set_object(std::move(object));
   task.set_created_wall_ns(wall_time());
+  if (version() >= ApplyVersion::kWitnesses) task.set_request_id(request_behind(command_, state_));
   state_.put(std::move(cluster));
   const TaskId id = task.id();
   state_.put(std::move(task));
@@ -424,7 +425,7 @@ void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
     note_failed_move(*this, vm, node.id(), error->message, false);
     return begin(vm, VmMethod::kStartUp, 0);
   }
-  give(vm, node, vm.has_saved_state() ? kQuickMigration : kMovedWhileOff);
+  give(vm, node, why(vm.has_saved_state() ? Why::QUICK_MIGRATION : Why::MOVED_WHILE_OFF));
   begin(vm, VmMethod::kStartUp, task);
 }
 
@@ -532,6 +533,8 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   job.set_phase_deadline_ns(0);
   const bool failed = outcome == MigrationState::kFailure;
   if (failed) job.set_failure_reason(static_cast<std::uint32_t>(MigrationFailure::kFailed));
+  if (version() >= ApplyVersion::kWitnesses)
+    row.set_failed_for(command_.has_abort_migration() ? command_.reason().code() : Why::OTHER);
   const TaskId id = row.id();
   // If the VM's memory is lost, the move is over, and a restart takes its place.
   if (restarted_elsewhere) set_trigger(vm, pb::TRIGGER_FAILOVER);

@@ -34,6 +34,8 @@ class EventBuilder {
   EventBuilder& text(EventFieldName name, std::string_view value);
   EventBuilder& number(EventFieldName name, std::uint64_t value);
   EventBuilder& flag(EventFieldName name, bool value);
+  // Writes the stored text of the reason as this field, and keeps the reason itself.
+  EventBuilder& reason(const Why& reason, EventFieldName name = "reason");
   // These two add to the event's context, which clients do not see.
   EventBuilder& replaces(const Value& previous);
   EventBuilder& keeps_outages_of(const pb::Vm& vm);
@@ -67,6 +69,8 @@ class Change {
   Mistakes mistakes() const { return mistakes_; }
   bool makes(Mistake mistake) const { return mistakes_.has(mistake); }
   ApplyVersion version() const { return static_cast<ApplyVersion>(command_.rules()); }
+  // Returns the command's reason. An older leader has given it only as this text.
+  Why reason(std::string_view text) const;
 
   EventBuilder event(EventKindName kind, std::string object, NodeId node = kNoNode);
   // At the owner of the VM, or at another node.
@@ -88,7 +92,7 @@ class Change {
   const std::set<NodeId>& nodes_that_came_or_went() const { return came_or_went_; }
 
   // The next state of a resource, with its event; the row is not put. `reason`: why it failed.
-  void turn(pb::Resource& resource, pb::ResourceState to, std::string_view reason = "");
+  void turn(pb::Resource& resource, pb::ResourceState to, const Why& reason = {});
   // Whatever the resources of the group were, nothing is left of them on its node.
   void lose_resources(const pb::Vm& group);
   // The group is on another node, which begins to count its failures anew.
@@ -101,7 +105,7 @@ class Change {
 
   Epoch next_epoch();
   // The node has the VM from now on. Nobody runs it: whoever had it has given it back, or is dead.
-  void give(pb::Vm& vm, const pb::Node& to, std::string_view reason);
+  void give(pb::Vm& vm, const pb::Node& to, const Why& reason);
   // The guest that the VM gets now is another one than before.
   void begin_boot(pb::Vm& vm);
 

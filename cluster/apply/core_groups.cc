@@ -132,9 +132,9 @@ void move_core_group(Change& change, pb::Vm group, const pb::Node& to, pb::Trigg
       .text("from", from)
       .text("to", to.name())
       .text("epoch", to_string(epoch_of(group.epoch())))
-      .text("reason", trigger == pb::TRIGGER_DRAIN     ? std::string(kMovedWithoutVm)
-                      : trigger == pb::TRIGGER_FAILURE ? std::string(kResourceFailedThere)
-                                                       : from + std::string(kIsNotUp));
+      .reason(trigger == pb::TRIGGER_DRAIN     ? why(Why::MOVED)
+              : trigger == pb::TRIGGER_FAILURE ? why(Why::RESOURCE_FAILED_THERE)
+                                               : why_at(Why::NODE_NOT_UP, from));
 }
 
 void settle_core_group(Change& change, const std::string& name) {

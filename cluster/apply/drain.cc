@@ -208,7 +208,7 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   }
   change.vm_event("vm-moves", *found)
       .text("target", change.state().names().node(migrate.target()))
-      .text("reason", command.reason());
+      .reason(change.reason(command.reason()));
   if (found->gives_up()) {  // a resource of its group failed too often there
     pb::Vm vm = *found;
     vm.set_gives_up(false);

@@ -56,10 +56,10 @@ std::optional<Error> move_refused(const Change& change, const pb::Vm& group, con
 }
 
 // Its resources go offline in their order; then the owner changes, and they come online there.
-void begin_move(Change& change, pb::Vm group, const pb::Node& target, std::string_view reason) {
+void begin_move(Change& change, pb::Vm group, const pb::Node& target, const Why& reason) {
   change.event("group-moves", "group/" + group.name(), group.owner())
       .text("target", target.name())
-      .text("reason", reason);
+      .reason(reason);
   group.set_moves_to(target.id());
   const std::string name = group.name();
   change.put(std::move(group));
@@ -182,7 +182,7 @@ void settle_group(Change& change, const std::string& name) {
     const bool is_held =
         change.version() >= ApplyVersion::kPlanner && state.node(group.owner())->isolated();
     if (target.state() == pb::NODE_UP && !target.paused() && !is_held) {
-      change.give(group, target, group.gives_up() ? kResourceFailedThere : kMovedWithoutVm);
+      change.give(group, target, why(group.gives_up() ? Why::RESOURCE_FAILED_THERE : Why::MOVED));
     } else {
       const std::string cause = is_held ? state.names().node(group.owner()) + " is isolated."
                                         : target.name() + " no longer accepts groups.";
@@ -301,7 +301,7 @@ void apply_move_group(Change& change, const pb::Request::MoveGroup& request) {
   pb::Vm group = *found;
   change.set_trigger(group, pb::TRIGGER_MOVE);
   change.accept(begin_group_task(change, group, "move"));
-  begin_move(change, std::move(group), *target, "a client asked for it");
+  begin_move(change, std::move(group), *target, in_words("a client asked for it"));
 }
 
 void move_by_itself(Change& change, const pb::Command::Move& command) {
@@ -329,7 +329,7 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
   }
   if (fails_over) note_failover(group, now);
   change.set_trigger(group, command.trigger());
-  begin_move(change, std::move(group), *target, command.reason());
+  begin_move(change, std::move(group), *target, change.reason(command.reason()));
 }
 
 void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
@@ -344,7 +344,7 @@ void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
     group.set_failed_until_ns(group.retry_at_ns() == 0 ? kNever : group.retry_at_ns());
   }
   change.event("group-left-failed", "group/" + group.name(), group.owner())
-      .text("reason", command.reason());
+      .reason(change.reason(command.reason()));
   change.put(std::move(group));
   settle_group(change, command.group());
 }

@@ -97,7 +97,7 @@ void apply_start_group(Change& change, const pb::Command::StartGroup& command) {
   if (node->state() != pb::NODE_UP || start_refused(change, vm, *node)) return change.too_late();
   vm.set_moved_by(pb::TRIGGER_START);
   vm.clear_restarts_ns();
-  if (node->id() != vm.owner()) change.give(vm, *node, kMovedWhileOff);
+  if (node->id() != vm.owner()) change.give(vm, *node, why(Why::MOVED_WHILE_OFF));
   change.begin(vm, VmMethod::kStartUp, 0);
   change.put(std::move(vm));
 }

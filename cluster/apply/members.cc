@@ -127,7 +127,7 @@ std::optional<Error> eviction_refused(const ClusterState& state, const pb::Node&
 }
 
 void evict(Change& change, pb::Node& node) {
-  take_down(change, node, "it is evicted");
+  take_down(change, node, why(Why::EVICTED));
   node.set_evicted(true);
   change.event("node-evicted", "node/" + node.name(), node.id());
   if (change.version() >= ApplyVersion::kPlanner) forget_node(change, node);
@@ -330,7 +330,7 @@ void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command) {
         .text("of", change.state().names().node(member))
         .number("weight", votes ? 1 : 0)
         .number("votes", votes ? before.size() + 1 : before.size() - 1)
-        .text("reason", command.reason());
+        .reason(command.has_why() ? command.why() : change.reason(command.reason()));
   }
   if (is_witness(member)) {
     pb::Cluster cluster = change.state().cluster();
@@ -359,7 +359,7 @@ void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command)
       .number("recovery_epoch", command.recovery_epoch());
   for (const auto& [id, row] : SharedMap(change.state().nodes())) {
     pb::Node node = *row;
-    take_down(change, node, kQuorumWasForced);
+    take_down(change, node, why(Why::QUORUM_FORCED));
     if (node.seat() == pb::SEAT_VOTES) node.set_seat(pb::SEAT_LEARNS);
     if (id == forced) {
       node.set_seat(pb::SEAT_VOTES);
@@ -370,6 +370,19 @@ void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command)
     }
     change.put(std::move(node));
   }
+}
+
+void apply_quorum_gap(Change& change, const pb::QuorumGap& gap) {
+  pb::Cluster cluster = change.state().cluster();
+  if (gap.from_ns() <= cluster.quorum_regained_ns()) return change.too_late();
+  cluster.set_quorum_regained_ns(gap.to_ns());
+  change.state().put(std::move(cluster));
+  const auto since_loss = [&gap](std::int64_t time) {
+    return static_cast<std::uint64_t>(std::max<Duration>(time - gap.from_ns(), 0) / kMillisecond);
+  };
+  change.event("quorum-lost", "cluster")
+      .number("ago_ms", since_loss(change.command().wall_time_ns()));
+  change.event("quorum-regained", "cluster").number("for_ms", since_loss(gap.to_ns()));
 }
 
 }  // namespace failsim

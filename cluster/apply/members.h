@@ -25,5 +25,6 @@ std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node
 Error being_evicted(const pb::Node& node);
 // Returns an error unless the name is empty or stands for a site of the cluster.
 std::optional<Error> site_refused(const ClusterState& state, const std::string& name);
+void apply_quorum_gap(Change& change, const pb::QuorumGap& gap);
 
 }  // namespace failsim

@@ -76,7 +76,7 @@ void wait_for_turn(Change& change, TaskId id) {
                {ReturnValue::kCompleted, JobAction::kResume}, change.cluster_time(), 0);
   change.vm_event("queued", task.job().vm(), task.job().source())
       .number("job_id", id)
-      .text("detail", why_it_waits(change.state(), task));
+      .reason(why_it_waits(change.state(), task), "detail");
   change.state().put(std::move(task));
 }
 
@@ -88,7 +88,7 @@ void move_stopped(Change& change, const pb::Request::Migrate& request) {
   const TaskId task = change.create_task("move", "vm/" + vm.name());
   change.accept(task);
   if (is_off(vm)) {
-    change.give(vm, target, kMovedWhileOff);
+    change.give(vm, target, why(Why::MOVED_WHILE_OFF));
     change.complete(task, VMTaskResult::kSuccess);
   } else {
     vm.set_moves_to(target.id());
@@ -343,7 +343,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
       .text("from", change.state().names().node(source))
       .text("to", target->name())
       .text("epoch", to_string(epoch_of(vm.epoch())))
-      .text("reason", kLiveMigration);
+      .reason(why(Why::LIVE_MIGRATION));
   if (follow) {
     change.vm_event("post-copy", vm)
         .number("job_id", id)

@@ -23,6 +23,8 @@ struct FailedMigration {
 
 void write_failure(Change& change, const FailedMigration& failure) {
   const ClusterNames& names = change.state().names();
+  Why reason = change.command().has_abort_migration() ? change.command().reason() : Why();
+  reason.set_detail(failure.error.message);
   change.vm_event("migration-failed", failure.vm, failure.source)
       .number("job_id", failure.job)
       .text("outcome", failure.outcome)
@@ -30,7 +32,7 @@ void write_failure(Change& change, const FailedMigration& failure) {
       .text("target", failure.target == kNoNode ? "" : names.node(failure.target))
       .text("phase", failure.phase)
       .text("check", failure.check)
-      .text("reason", failure.error.message)
+      .reason(reason)
       .number("code", static_cast<std::uint32_t>(failure.error.code));
 }
 

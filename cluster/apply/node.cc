@@ -33,16 +33,19 @@
 namespace failsim {
 namespace {
 
-void set_node_state(Change& change, pb::Node& node, pb::NodeState to, std::string_view reason) {
+void set_node_state(Change& change, pb::Node& node, pb::NodeState to, const Why& reason) {
   const pb::NodeState from = node.state();
   node.set_state(to);
   node.clear_is_joining();
+  node.clear_storage_silent_ns();
   node.clear_holds_core_groups();
   if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
   change.event("node-state", "node/" + node.name(), node.id())
       .named("from", from)
       .named("to", to)
-      .text("reason", reason);
+      .reason(reason);
+  if (from == pb::NODE_UP && change.version() >= ApplyVersion::kWitnesses)
+    node.set_departure_event(change.state().cluster().last_event());
 }
 
 // A guest that ran is started again from its disk: its memory is gone.
@@ -141,7 +144,7 @@ void note_cold_start(Change& change, std::uint64_t number) {
   }
 }
 
-void leave_failed(Change& change, const pb::Vm& found, const Error& error) {
+void leave_failed(Change& change, const pb::Vm& found, const Error& error, Why::Code code) {
   if (found.left_failed()) return change.too_late();
   pb::Vm vm = found;
   if (vm.job() != 0) {
@@ -149,7 +152,7 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error) {
                          VMTaskResult::kUnexpectedError, error, false);
   }
   change.abandon(vm, VMTaskResult::kUnexpectedError, error);
-  change.group_event("vm-left-failed", "group-left-failed", vm).text("reason", error.message);
+  change.group_event("vm-left-failed", "group-left-failed", vm).reason(why(code, error.message));
   change.lose_resources(vm);
   take_off(change, vm);
   vm.set_waits_for_room(false);
@@ -172,7 +175,8 @@ void stay_failed(Change& change, const pb::Vm& found, const std::string& reason)
                {Code::kResourceFailed,
                 "The guest of VM '" + name + "' failed (" + reason +
                     ") and is not started again (RestartAction, RestartThreshold).",
-                "'failsim vm start " + quoted_name(name) + "' tries again."});
+                "'failsim vm start " + quoted_name(name) + "' tries again."},
+               Why::RESTART_LIMIT);
   pb::Vm vm = *state.vm(name);
   vm.set_failed_until_ns(recovery.again_at == 0 ? kNever : recovery.again_at);
   change.put(std::move(vm));
@@ -190,8 +194,7 @@ void leave_off(Change& change, pb::Vm vm) {
   change.put(std::move(vm));
 }
 
-void fail_over(Change& change, const pb::Command::Failover::Assignment& assignment,
-               const std::string& reason) {
+void fail_over(Change& change, const pb::Command::Failover::Assignment& assignment, Why reason) {
   const pb::Vm* found = change.state().group(assignment.vm());
   const pb::Node* to = change.state().node(assignment.to());
   const bool stands = found != nullptr && same_epoch(found->epoch(), assignment.epoch()) &&
@@ -208,7 +211,8 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   // Only the owner's report of a failure proves that an unleased guest is gone.
   if (!owner_lives && is_pinned(change.state(), *found)) return change.too_late();
   // The owner has become unreachable since this was planned, so the group has to wait for it.
-  const bool is_isolated = reason != kOwnerGone && change.state().node(found->owner())->isolated();
+  const bool is_isolated =
+      reason.code() != Why::OWNER_GONE && change.state().node(found->owner())->isolated();
   if (is_isolated && change.version() >= ApplyVersion::kPlanner) return change.too_late();
   // The room was looked for when this was proposed; something else may have taken it since.
   const bool needs_room = !assignment.stays_off() || change.version() < ApplyVersion::kPlanner;
@@ -226,14 +230,15 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   if ((assignment.is_off() && !is_off(*found)) || (to->paused() && to->id() != found->owner())) {
     return change.too_late();
   }
-  if (assignment.stays_failed()) return stay_failed(change, *found, reason);
+  if (assignment.stays_failed()) return stay_failed(change, *found, stored_text(reason));
   // Its guest failed, and its owner tries again.
   const bool is_restart = change.version() >= ApplyVersion::kResources && owner_lives &&
                           to->id() == found->owner() && holds_memory(*found);
   const bool is_counted = knows_groups && fails_over_by_itself(change.state(), *found, assignment);
   const Duration now = change.state().policy_time();
   if (is_counted && now < may_fail_over_at(change.state(), *found) && !is_retry(change, *found)) {
-    return leave_failed(change, *found, failed_over_too_often(change.state(), *found));
+    return leave_failed(change, *found, failed_over_too_often(change.state(), *found),
+                        Why::FAILOVER_LIMIT);
   }
 
   pb::Vm vm = *found;
@@ -262,7 +267,8 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
     take_off(change, vm);
   }
   change.set_trigger(vm, assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
-  change.give(vm, *to, moves ? reason : reason + std::string(kRestartedInPlace));
+  reason.set_is_in_place(!moves);
+  change.give(vm, *to, reason);
   vm.set_fails_back(is_counted || (change.version() >= ApplyVersion::kPlanner && vm.fails_back()));
   if (goes_offline) {
     want_resources(change, vm.name(), false);
@@ -281,6 +287,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   vm.set_gives_up(false);
   vm.set_asked_to_fail(false);
   vm.clear_fails_because();
+  vm.clear_fails_for();
   if (vm.only_group()) vm.clear_moves_to();
   if (is_restart) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();
@@ -307,11 +314,11 @@ void begin_isolation(Change& change, pb::Node& node) {
       .number("for_ms", static_cast<std::uint64_t>(period / kMillisecond));
 }
 
-void end_isolation(Change& change, pb::Node& node, std::string_view reason) {
+void end_isolation(Change& change, pb::Node& node, const Why& reason) {
   if (!node.isolated()) return;
   node.set_isolated(false);
   if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
-  change.event("node-not-isolated", "node/" + node.name(), node.id()).text("reason", reason);
+  change.event("node-not-isolated", "node/" + node.name(), node.id()).reason(reason);
 }
 
 void count_departure(Change& change, pb::Node& node) {
@@ -352,6 +359,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   pb::Vm vm = *found;
   vm.set_waits_for_others(of.waits_for_others());
   const Error error = no_room_for(change, vm, of.obstacle());
+  const Why reason = why_no_room(change, vm, of.obstacle());
   if (vm.job() != 0) {
     change.end_migration(vm, MigrationState::kFailure, JobState::kException,
                          VMTaskResult::kOutOfMemoryError, error, false);
@@ -359,7 +367,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   const bool was_asked_to_start = is_starting(vm) && vm.operation().task() != 0;
   change.abandon(vm, VMTaskResult::kOutOfMemoryError, error);
   if (!was_asked_to_start && !of.waits_for_others()) {
-    change.vm_event("vm-waits-for-room", vm).text("reason", error.message);
+    change.vm_event("vm-waits-for-room", vm).reason(reason);
   }
   take_off(change, vm);
   vm.set_waits_for_room(!was_asked_to_start);
@@ -377,7 +385,7 @@ void note_failover(pb::Vm& group, Duration now) {
     group.mutable_failovers_ns()->erase(group.failovers_ns().begin());
 }
 
-void take_down(Change& change, pb::Node& node, std::string_view reason) {
+void take_down(Change& change, pb::Node& node, const Why& reason) {
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
   end_isolation(change, node, reason);
   node.clear_holds_core_groups();
@@ -401,7 +409,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
     end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
     node.set_fenced(true);
     set_fate(change, node, has_rebooted ? pb::FATE_ENDED : pb::FATE_SURVIVED);
-    set_node_state(change, node, pb::NODE_DOWN, kProcessDead);
+    set_node_state(change, node, pb::NODE_DOWN, why(Why::PROCESS_DEAD));
     return change.put(std::move(node));
   }
   if (!has_rebooted) adopt_unclustered_vms(change, node.id(), command.incarnation());
@@ -411,7 +419,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   node.set_fenced(false);
   node.clear_computer_fate();
   node.clear_quarantined_until_ns();
-  end_isolation(change, node, kNextProcessJoined);
+  end_isolation(change, node, why(Why::NEXT_PROCESS_JOINED));
   if (node.paused_until_start() && !is_restore) {
     node.set_paused(false);
     node.set_paused_until_start(false);
@@ -422,7 +430,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
     change.event("node-resumed", "node/" + node.name(), node.id());
     note_restart_of_drained(change, node.id());
   }
-  set_node_state(change, node, pb::NODE_UP, kProcessJoined);
+  set_node_state(change, node, pb::NODE_UP, why(Why::PROCESS_JOINED));
   change.put(std::move(node));
   if (is_restore) take_over_in_place(change, command.node(), former);
   if (!is_restore && has_rebooted) begin_start_actions(change, command.node());
@@ -438,13 +446,14 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
   if (command.fenced()) set_fate(change, node, command.computer_fate());
   node.set_fenced(node.fenced() || command.fenced());
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
-  if (command.fenced()) end_isolation(change, node, kProcessDead);
+  if (command.fenced()) end_isolation(change, node, why(Why::PROCESS_DEAD));
   if (node.state() == pb::NODE_UP) {
-    set_node_state(change, node, pb::NODE_DOWN, command.reason());
+    set_node_state(change, node, pb::NODE_DOWN, change.reason(command.reason()));
     if (!command.fenced()) begin_isolation(change, node);
     if (!command.left()) count_departure(change, node);
   } else {
-    change.event("node-fenced", "node/" + node.name(), node.id()).text("reason", command.reason());
+    change.event("node-fenced", "node/" + node.name(), node.id())
+        .reason(change.reason(command.reason()));
   }
   hold_core_groups(change, command, node);
   change.put(std::move(node));
@@ -464,8 +473,8 @@ void apply_node_up(Change& change, const pb::Command::NodeUp& command) {
   if (!stands || is_quarantined(*found, change.state().policy_time())) return change.too_late();
   pb::Node node = *found;
   node.clear_quarantined_until_ns();
-  end_isolation(change, node, kHeardAgain);
-  set_node_state(change, node, pb::NODE_UP, kHeardAgain);
+  end_isolation(change, node, why(Why::REACHABLE_AGAIN));
+  set_node_state(change, node, pb::NODE_UP, why(Why::REACHABLE_AGAIN));
   change.put(std::move(node));
   balance_volumes(change, command.node());
 }
@@ -486,7 +495,7 @@ void apply_isolation_over(Change& change, const pb::Command::IsolationOver& comm
       found != nullptr && found->incarnation() == command.incarnation() && found->isolated();
   if (!stands) return change.too_late();
   pb::Node node = *found;
-  end_isolation(change, node, kIsolationExpired);
+  end_isolation(change, node, why(Why::ISOLATION_EXPIRED));
   change.put(std::move(node));
 }
 
@@ -508,7 +517,7 @@ void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& 
 
 void apply_failover(Change& change, const pb::Command::Failover& command) {
   for (const pb::Command::Failover::Assignment& assignment : command.assignments()) {
-    fail_over(change, assignment, command.reason());
+    fail_over(change, assignment, change.reason(command.reason()));
     settle_group(change, assignment.vm());
   }
 }

@@ -12,7 +12,7 @@ void note_failover(pb::Vm& group, Duration now);
 
 // Marks the node Down at an administrator's request, which does not count as a failure. The row is
 // not stored.
-void take_down(Change& change, pb::Node& node, std::string_view reason);
+void take_down(Change& change, pb::Node& node, const Why& reason);
 void apply_node_joined(Change& change, const pb::Command::NodeJoined& command);
 void apply_node_down(Change& change, const pb::Command::NodeDown& command);
 void apply_node_up(Change& change, const pb::Command::NodeUp& command);

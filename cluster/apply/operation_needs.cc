@@ -7,6 +7,8 @@
 #include "cluster/apply/volume.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/functional_level.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/vm_files.h"
 
 namespace failsim {
@@ -105,27 +107,52 @@ std::optional<Error> unmet_need_of_vm(const ClusterState& state, const pb::Vm& v
                             uses_all_disks ? lost->name() : files_of(state, vm).front().volume);
 }
 
-std::optional<Error> unmet_need_of_disk(const ClusterState& state, const std::string& path) {
+// Returns the VMs that have the disk open.
+std::vector<const pb::Vm*> users_of_disk(const ClusterState& state, const std::string& typed) {
+  const std::string path = absolute_path(state, typed);
   const std::optional<DiskFile> file = path.empty() ? std::nullopt : find_disk(state, path);
-  if (!file) return std::nullopt;
-  std::set<std::string> users = state.file_index().vms_using(path);
-  if (file->owner != nullptr) users.insert(file->owner->name());
-  for (const std::string& name : users) {
-    if (!holds_memory(*state.vm(name))) continue;
-    if (auto error = unless_host_is_up(state, *state.vm(name))) return error;
+  if (!file) return {};
+  std::set<std::string> names = state.file_index().vms_using(path);
+  if (file->owner != nullptr) names.insert(file->owner->name());
+  std::vector<const pb::Vm*> users;
+  for (const std::string& name : names) {
+    if (holds_memory(*state.vm(name))) users.push_back(state.vm(name));
   }
-  return std::nullopt;
+  return users;
 }
 
 }  // namespace
+
+std::set<NodeId> acknowledging_hosts(const ClusterState& state, const pb::Request& request) {
+  if (version_in_force(state) < ApplyVersion::kWitnesses || request.has_create_vm()) return {};
+  const Operands operands = operands_of(state, request);
+  std::vector<const pb::Vm*> vms = users_of_disk(state, operands.open_disk);
+  const bool is_about_disks =
+      operands.uses_all_disks || !operands.files.empty() || request.has_remove_drive();
+  if (!operands.vm.empty() && (is_about_disks || state.cluster_dword("HardwareNeedsHost") != 0))
+    vms.push_back(state.vm(state.vm_name(operands.vm)));
+  std::set<NodeId> hosts;
+  for (const pb::Vm* vm : vms) {
+    if (vm != nullptr && owner_lives(state, *vm)) hosts.insert(vm->owner());
+  }
+  return hosts;
+}
+
+Error not_acknowledged_by(const pb::Node& host) {
+  if (is_storage_silent(host)) return storage_is_silent(host);
+  return {Code::kNodeNotAvailable,
+          "The host " + host.name() + " has not acknowledged the request, so nothing was changed.",
+          "The host may be dead, frozen or without storage. See 'failsim status'."};
+}
 
 std::optional<Error> unmet_need_of(const ClusterState& state, const pb::Request& request) {
   const Operands operands = operands_of(state, request);
   if (const pb::Vm* vm = operands.vm.empty() ? nullptr : state.vm(operands.vm)) {
     if (auto error = unmet_need_of_vm(state, *vm, operands.uses_all_disks)) return error;
   }
-  if (auto error = unmet_need_of_disk(state, absolute_path(state, operands.open_disk)))
-    return error;
+  for (const pb::Vm* user : users_of_disk(state, operands.open_disk)) {
+    if (auto error = unless_host_is_up(state, *user)) return error;
+  }
   if (are_all_volumes_usable(state)) return std::nullopt;
   for (const std::string& typed : operands.files) {
     const std::string volume = volume_of_path(state, absolute_path(state, typed));

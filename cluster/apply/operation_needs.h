@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 
 #include "cluster/base/error.h"
 #include "cluster/proto/command.pb.h"
@@ -14,5 +15,9 @@ namespace failsim {
 
 // Returns nothing for an unknown VM or an invalid path, which the request's own handler reports.
 std::optional<Error> unmet_need_of(const ClusterState& state, const pb::Request& request);
+
+// Returns the nodes that are Up and have to acknowledge the request before it is proposed.
+std::set<NodeId> acknowledging_hosts(const ClusterState& state, const pb::Request& request);
+Error not_acknowledged_by(const pb::Node& host);
 
 }  // namespace failsim

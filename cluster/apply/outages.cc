@@ -1,13 +1,16 @@
 #include "cluster/apply/outages.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 #include <vector>
 
+#include "cluster/event/event_record.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim {
 namespace {
@@ -15,8 +18,11 @@ namespace {
 // A job keeps its own sum, because the VM keeps only its latest outages.
 void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
   std::map<TaskId, Duration> growth;
-  for (const pb::Outage& outage : vm.outages()) growth[outage.job()] -= length_of(outage, 0);
-  for (const pb::Outage& outage : outages) growth[outage.job()] += length_of(outage, 0);
+  const auto share = [](const pb::Outage& one) {
+    return is_downtime_of_job(one) ? length_of(one, 0) : 0;
+  };
+  for (const pb::Outage& outage : vm.outages()) growth[outage.job()] -= share(outage);
+  for (const pb::Outage& outage : outages) growth[outage.job()] += share(outage);
   for (const auto& [job, added] : growth) {
     if (added == 0 || change.state().task(job) == nullptr) continue;
     pb::Task task = *change.state().task(job);
@@ -26,7 +32,7 @@ void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
   pb::Vm row = vm;
   row.set_downtime_ns(vm.downtime_ns() + added_downtime(vm, outages));
   if (open_outage(vm) != nullptr && std::ssize(outages) >= vm.outages_size() &&
-      outages.back().restarted()) {
+      outages.back().restarted() && !change.command().has_record_pauses()) {
     row.set_restarts(vm.restarts() + 1);
   }
   const auto kept = std::min<std::ptrdiff_t>(std::ssize(outages), kOutagesKept);
@@ -45,6 +51,20 @@ std::int64_t failure_time_of(const Change& change, const pb::Vm& vm) {
   return change.wall_time();
 }
 
+// Returns how far clients had advanced the clock at this Unix time.
+Duration passed_at(const Change& change, std::int64_t time) {
+  const auto& events = change.state().events();
+  Duration passed = change.state().cluster().passed_ns();
+  if (change.version() < ApplyVersion::kWitnesses) return passed;
+  for (auto row = events.rbegin(); row != events.rend() && passed != 0; ++row) {
+    const pb::EventRecord& event = *row->second;
+    if (event.wall_time_ns() - passed <= time) break;
+    if (is_event(event.kind(), "time-advanced"))
+      passed -= static_cast<Duration>(event_field(event, "by_ms").number()) * kMillisecond;
+  }
+  return passed;
+}
+
 // `before` is the VM's row before the command.
 pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Cause cause) {
   const pb::Command& command = change.command();
@@ -57,15 +77,26 @@ pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Ca
     const std::int64_t seen =
         command.has_last_seen() ? command.last_seen().wall_ns() : change.previous_wall_ns();
     if (seen != 0)
-      outage.set_start_ns(
-          std::min(seen + change.state().cluster().passed_ns(), change.wall_time()));
+      outage.set_start_ns(std::min(seen + passed_at(change, seen), change.wall_time()));
     outage.set_is_estimate(!command.last_seen().is_exit());
+    const std::int64_t unrecorded = command.last_seen().unrecorded_ns();
+    if (unrecorded != 0 && change.version() >= ApplyVersion::kWitnesses) {
+      outage.set_start_ns(std::min(unrecorded, outage.start_ns()));
+      outage.set_is_estimate(true);
+    }
   } else if (command.has_failover()) {
     // The owner is Up, so the guest itself has failed, and the owner knows when.
     outage.set_cause(pb::Outage::GUEST_FAILURE);
     outage.set_start_ns(failure_time_of(change, before));
     outage.set_is_estimate(true);
   }
+  if (cause == pb::Outage::HOST_LOST && change.makes(Mistake::kDateOutageLate)) {
+    outage.set_start_ns(change.wall_time());
+    outage.set_is_estimate(false);
+    outage.set_is_measured(true);
+  }
+  outage.set_not_before_ns(before.in_service_ns());
+  outage.set_start_ns(std::max(outage.start_ns(), before.in_service_ns()));
   if (outage.cause() == pb::Outage::STORAGE) {
     for (const std::string& volume : volumes_of(change.state(), before)) {
       if (!is_usable(change.state(), volume)) outage.set_volume(volume);
@@ -89,17 +120,48 @@ void begin_outage(Change& change, const pb::Vm& vm, pb::Outage outage) {
   put_outages(change, vm, std::move(outages));
 }
 
+// The report that a guest runs can reach a leader much later. A guest is of no use until it has
+// booted.
+std::int64_t end_time_of(const Change& change, const pb::Vm& vm) {
+  const pb::Command::VmStep& step = change.command().vm_step();
+  if (change.version() < ApplyVersion::kWitnesses || step.vm() != vm.name() ||
+      step.running_ns() == 0 || vm.want() != pb::GUEST_RUNNING) {
+    return change.wall_time();
+  }
+  const Duration boot =
+      vm.origin() == pb::ORIGIN_FRESH ? course_of(change.state(), vm, Work::kBoot).takes : 0;
+  return std::min(with_all_advances(change.state(), step.running_ns()) + boot, change.wall_time());
+}
+
 void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
-  outage.set_end_ns(std::max({change.wall_time(), outage.start_ns(), std::int64_t{1}}));
+  outage.set_end_ns(std::max({end_time_of(change, vm), outage.start_ns(), std::int64_t{1}}));
   outage.set_restarted(vm.boot_id() != outage.guest().boot_id() && vm.origin() == pb::ORIGIN_FRESH);
   outage.set_resumed_in_place(is_same_guest(outage.guest(), guest_id_of(vm)) &&
                               owner_lives(change.state(), vm));
+  if (change.version() < ApplyVersion::kWitnesses) return;
+  if (!holds_memory(vm)) outage.clear_resumed_in_place();
+  // The guest may have recovered before its node could say so, or may never have stopped.
+  if (outage.is_wait() || (outage.cause() == pb::Outage::HOST_LOST && outage.resumed_in_place()))
+    outage.set_is_estimate(true);
+}
+
+// Once the VM's host is lost, the cluster no longer knows whether the guest there runs.
+void doubt_open_outage(Change& change, const pb::Vm& vm) {
+  const pb::Outage& open = *open_outage(vm);
+  const bool is_other_guest = !is_same_guest(open.guest(), guest_id_of(vm));
+  if (is_other_guest ? open.spans_other_guest() || !holds_memory(vm) : open.is_estimate()) return;
+  if (!is_other_guest && open.cause() == pb::Outage::HOST_LOST) return;
+  Outages outages(vm.outages().begin(), vm.outages().end());
+  outages.back().set_is_estimate(true);
+  if (is_other_guest) outages.back().set_spans_other_guest(true);
+  put_outages(change, vm, std::move(outages));
 }
 
 // The target node of a successful migration has measured the blackout.
 void record_blackout(const pb::Command::FinishMigration& finish, Outages& outages) {
   const auto estimate = std::ranges::find_if(outages, [&finish](const pb::Outage& outage) {
-    return outage.job() == finish.job() && outage.cause() == pb::Outage::LIVE_MIGRATION;
+    return outage.job() == finish.job() && outage.cause() == pb::Outage::LIVE_MIGRATION &&
+           outage.end_ns() != 0;
   });
   if (estimate == outages.end()) return;
   pb::Outage blackout = *estimate;
@@ -110,26 +172,17 @@ void record_blackout(const pb::Command::FinishMigration& finish, Outages& outage
   insert_outage(outages, std::move(blackout));
 }
 
-// A migration can end before the cluster knows that its guest is lost, or before any node can
-// restart the VM. If this entry boots the VM, such migrations therefore record the restart now.
-void record_restart_in_jobs(Change& change, const pb::Vm& vm) {
-  const pb::Outage* outage = open_outage(vm);
-  if (outage == nullptr || vm.origin() != pb::ORIGIN_FRESH ||
-      vm.boot_id() == change.row_before(vm).boot_id()) {
-    return;
-  }
-  // The outage may have begun for another cause, when the guest had already failed.
-  const std::int64_t start = std::min(outage->start_ns(), failure_time_of(change, vm));
-  const auto ended_in_outage = [start](const pb::Task& task) {
-    return task.ended_wall_ns() > start;
-  };
-  const pb::Task* latest = change.state().last_migration(vm.name());
-  if (latest == nullptr || (latest->complete() && !ended_in_outage(*latest))) return;
+// Marks the migrations that have ended without success between these times.
+void record_restart_in_jobs(Change& change, const std::string& vm, std::int64_t start,
+                            std::int64_t end) {
+  const pb::Task* latest = change.state().last_migration(vm);
+  if (latest == nullptr || (latest->complete() && latest->ended_wall_ns() <= start)) return;
   std::vector<pb::Task> interrupted;
   for (const auto& [id, task] : change.state().tasks()) {
     const pb::MigrationJob& job = task->job();
-    if (job.vm() == vm.name() && job.started_wall_ns() != 0 && ended_in_outage(*task) &&
-        task->result() != number(VMTaskResult::kSuccess) && !job.restarted_elsewhere()) {
+    if (job.vm() == vm && job.started_wall_ns() != 0 && task->ended_wall_ns() > start &&
+        task->ended_wall_ns() < end && task->result() != number(VMTaskResult::kSuccess) &&
+        !job.restarted_elsewhere()) {
       interrupted.push_back(*task);
     }
   }
@@ -139,17 +192,66 @@ void record_restart_in_jobs(Change& change, const pb::Vm& vm) {
   }
 }
 
-void settle_outages_of(Change& change, const pb::Vm& vm) {
-  const bool is_open = open_outage(vm) != nullptr;
-  if (const auto cause = interruption_of(change.state(), vm)) {
-    const pb::Vm& before = change.row_before(vm);
-    const bool was_running =
-        state_of(before) == VmState::kRunning && before.want() == pb::GUEST_RUNNING;
-    if (was_running && !is_open) begin_outage(change, vm, new_outage(change, before, *cause));
+// A migration can end before the cluster knows that its guest is lost, or before any node can
+// restart the VM. If this entry boots the VM, such migrations therefore record the restart now.
+void record_boot_in_jobs(Change& change, const pb::Vm& vm) {
+  const pb::Outage* outage = open_outage(vm);
+  if (outage == nullptr || vm.origin() != pb::ORIGIN_FRESH ||
+      vm.boot_id() == change.row_before(vm).boot_id()) {
     return;
   }
+  // The outage may have begun for another cause, when the guest had already failed.
+  record_restart_in_jobs(change, vm.name(),
+                         std::min(outage->start_ns(), failure_time_of(change, vm)), kNever);
+}
+
+// A post-copy can end while its guest is still waiting.
+void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
+  Outages outages(vm.outages().begin(), std::prev(vm.outages().end()));
+  record_blackout(change.command().finish_migration(), outages);
+  const std::int64_t earliest = outages.empty() ? 0 : outages.back().end_ns() + 1;
+  pb::Outage& wait = outages.emplace_back(*open_wait(vm));
+  wait.set_start_ns(std::max(wait.start_ns(), earliest));
+  put_outages(change, vm, std::move(outages));
+}
+
+// Returns true if another guest has taken over, and the cluster is now having that one stopped.
+bool holds_next_guest(const Change& change, const pb::Vm& vm) {
+  return change.version() >= ApplyVersion::kWitnesses && open_outage(vm) != nullptr &&
+         !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) && vm.job() == 0 &&
+         is_in_service(change.state(), vm) && owner_lives(change.state(), vm) &&
+         is_held_still(change.state(), vm);
+}
+
+void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause cause) {
+  const std::string name = vm.name();
+  Outages outages(vm.outages().begin(), vm.outages().end());
+  end_outage(change, vm, outages.back());
+  if (change.command().finish_migration().vm() == name)
+    record_blackout(change.command().finish_migration(), outages);
+  put_outages(change, vm, std::move(outages));
+  const pb::Vm& held = *change.state().vm(name);
+  begin_outage(change, held, new_outage(change, held, cause));
+}
+
+void settle_outages_of(Change& change, const pb::Vm& vm) {
+  const bool is_open = open_outage(vm) != nullptr;
   const pb::Command::FinishMigration& finish = change.command().finish_migration();
   const bool has_migrated = finish.vm() == vm.name();
+  if (const auto cause = interruption_of(change.state(), vm)) {
+    const pb::Vm& before = change.row_before(vm);
+    if (!is_open && is_in_service(change.state(), before)) {
+      begin_outage(change, vm, new_outage(change, before, *cause));
+    } else if (has_migrated && open_wait(vm) != nullptr) {
+      record_blackout_before_wait(change, vm);
+    } else if (holds_next_guest(change, vm)) {
+      end_outage_before_hold(change, vm, *cause);
+    } else if (is_open && cause == pb::Outage::HOST_LOST &&
+               change.version() >= ApplyVersion::kWitnesses) {
+      doubt_open_outage(change, vm);
+    }
+    return;
+  }
   if (!is_open && !has_migrated) return;
   Outages outages(vm.outages().begin(), vm.outages().end());
   if (is_open) end_outage(change, vm, outages.back());
@@ -163,6 +265,36 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
   put_outages(change, vm, std::move(outages));
 }
 
+// The time between an operator's stop and the end of the next start can belong to no outage.
+void note_service(Change& change, const pb::Vm& vm) {
+  const auto is_meant_to_run = [&change](const pb::Vm& row) {
+    return is_in_service(change.state(), row) || open_outage(row) != nullptr;
+  };
+  if (is_meant_to_run(vm) == is_meant_to_run(change.row_before(vm))) return;
+  pb::Vm row = vm;
+  if (is_meant_to_run(vm)) {
+    row.set_in_service_ns(change.wall_time());
+  } else {
+    row.set_out_of_service_ns(change.wall_time());
+  }
+  change.put_intent(std::move(row));
+}
+
+void record_pauses(Change& change, const pb::GuestPauses& measured) {
+  std::optional<Outages> outages = with_pauses(change.state(), measured);
+  if (!outages) return;
+  const pb::Vm& vm = *change.state().vm(measured.vm());
+  for (const pb::Outage& outage : *outages) {
+    // The guest may turn out to have stopped before a migration ended.
+    const auto known = std::ranges::find(vm.outages(), outage.end_ns(), &pb::Outage::end_ns);
+    if (outage.restarted() && known != vm.outages().end() &&
+        outage.start_ns() < known->start_ns() && change.version() >= ApplyVersion::kWitnesses) {
+      record_restart_in_jobs(change, vm.name(), outage.start_ns(), known->start_ns() + 1);
+    }
+  }
+  put_outages(change, vm, *std::move(outages));
+}
+
 }  // namespace
 
 void settle_outages(Change& change) {
@@ -171,8 +303,13 @@ void settle_outages(Change& change) {
     const pb::Vm* vm = state.vm(name);
     if (vm == nullptr) continue;
     settle_outages_of(change, *vm);
-    if (change.version() >= ApplyVersion::kWitnesses)
-      record_restart_in_jobs(change, *state.vm(name));
+    if (change.version() < ApplyVersion::kWitnesses) continue;
+    record_boot_in_jobs(change, *state.vm(name));
+    note_service(change, *state.vm(name));
+  }
+  if (change.version() >= ApplyVersion::kWitnesses) {
+    for (const pb::GuestPauses& guest : change.command().vm_step().history())
+      record_pauses(change, guest);
   }
   for (const NodeId node : change.nodes_that_came_or_went()) {
     for (const pb::Vm* group : state.groups_on(node)) {
@@ -182,11 +319,7 @@ void settle_outages(Change& change) {
 }
 
 void apply_record_pauses(Change& change, const pb::Command::RecordPauses& command) {
-  for (const pb::GuestPauses& measured : command.guests()) {
-    if (auto outages = with_pauses(change.state(), measured)) {
-      put_outages(change, *change.state().vm(measured.vm()), *std::move(outages));
-    }
-  }
+  for (const pb::GuestPauses& measured : command.guests()) record_pauses(change, measured);
 }
 
 }  // namespace failsim

@@ -86,7 +86,7 @@ void accept_for_group(Change& change, const std::string& name, std::string_view 
   settle_group(change, name);
 }
 
-void fail(Change& change, pb::Resource resource, const std::string& reason) {
+void fail(Change& change, pb::Resource resource, const Why& reason) {
   const Duration now = change.state().policy_time();
   const Recovery recovery =
       recovery_of(change.state(), resource.name(), resource.restarts_ns(), now, change.version());
@@ -329,9 +329,10 @@ void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
       .named("from", from)
       .named("to", pb::RESOURCE_FAILED)
       .text("group", vm.name())
-      .text("reason",
-            vm.fails_because().empty() ? std::string(kFailedByClient) : vm.fails_because());
+      .reason(vm.fails_because().empty() ? why(Why::FAILED_BY_CLIENT)
+                                         : why(vm.fails_for(), vm.fails_because()));
   vm.clear_fails_because();
+  vm.clear_fails_for();
   vm.set_asked_to_fail(false);
   vm.set_left_failed(true);
   vm.set_gives_up(recovery.leaves);
@@ -376,7 +377,7 @@ void apply_fail_resource(Change& change, const pb::Request::FailResource& reques
   }
   change.complete(task, VMTaskResult::kSuccess);
   const std::string group = found->group();
-  fail(change, *found, std::string(kFailedByClient));
+  fail(change, *found, why(Why::FAILED_BY_CLIENT));
   settle_group(change, group);
 }
 
@@ -424,7 +425,7 @@ void apply_resource_step(Change& change, const pb::Command::ResourceStep& comman
   if (!stands) return change.too_late();
   const std::string group = found->group();
   if (command.to() == pb::RESOURCE_FAILED) {
-    fail(change, *found, command.reason());
+    fail(change, *found, change.reason(command.reason()));
   } else {
     pb::Resource resource = *found;
     resource.clear_again_at_ns();

@@ -16,7 +16,7 @@ void replace_guest(Change& change, pb::Vm& vm) {
       .text("from", owner)
       .text("to", owner)
       .text("epoch", to_string(epoch_of(vm.epoch())))
-      .text("reason", kRestoredFromSnapshot);
+      .reason(why(Why::SNAPSHOT_RESTORED));
   vm.clear_image_job();
   vm.clear_image_attempt();
   if (vm.want() == pb::GUEST_ABSENT) return;

@@ -99,6 +99,10 @@ NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
   return best;
 }
 
+bool waits_for_computer(const ClusterState& state, const pb::Vm& vm) {
+  return state.node(vm.owner())->state() != pb::NODE_UP && belongs_to_computer(state, vm);
+}
+
 // Only the planner knows the obstacle. The event that began the wait has its explanation.
 Error why_vm_waits(const Change& change, const pb::Vm& vm) {
   Error error = no_room_for(change, vm, "no node meets its needs");
@@ -199,27 +203,30 @@ void use_up_next_offline_action(Change& change, const std::string& vm) {
                               default_value(*find(ObjectKind::kVm, kNext)));
 }
 
-Error no_room_for(const Change& change, const pb::Vm& vm, const std::string& obstacle) {
-  const bool is_down = change.state().node(vm.owner())->state() != pb::NODE_UP;
-  if (is_down && belongs_to_computer(change.state(), vm)) {
-    Error error = owner_out_of_reach(change.state(), vm);
-    error.code = Code::kNoPossibleOwner;
-    return error;
-  }
-  const std::uint64_t bytes = vm.config().memory_bytes();
-  const std::string memory = bytes < kMebibyte ? show_size(bytes) : show_mebibytes(bytes);
+Why why_no_room(const Change& change, const pb::Vm& vm, const std::string& obstacle) {
+  if (waits_for_computer(change.state(), vm))
+    return in_words(owner_out_of_reach(change.state(), vm).message);
   const pb::Node& owner = *change.state().node(vm.owner());
   const bool has_owner = change.version() >= ApplyVersion::kResources &&
                          owner.state() == pb::NODE_UP &&
                          owner.incarnation() == vm.owner_incarnation();
-  const std::string subject = has_owner ? "VM '" + vm.name() + "' cannot start, because "
-                                        : "The node of VM '" + vm.name() + "' is gone, and ";
-  const std::string cause = obstacle.empty()
-                                ? std::string(kNoNodeMayOwnIt).append(memory).append(kOfMemoryFree)
-                                : std::string(kNoNodeCanTakeIt) + obstacle + ".";
-  return {Code::kNoPossibleOwner, subject + cause,
+  Why reason = why(obstacle.empty() ? Why::NO_FREE_MEMORY : Why::NO_ELIGIBLE_NODE, obstacle);
+  reason.set_subject(has_owner ? "VM '" + vm.name() + "' cannot start, because "
+                               : "The node of VM '" + vm.name() + "' is gone, and ");
+  if (obstacle.empty()) reason.set_bytes(vm.config().memory_bytes());
+  return reason;
+}
+
+Error no_room_for(const Change& change, const pb::Vm& vm, const std::string& obstacle) {
+  if (waits_for_computer(change.state(), vm)) {
+    Error error = owner_out_of_reach(change.state(), vm);
+    error.code = Code::kNoPossibleOwner;
+    return error;
+  }
+  return {Code::kNoPossibleOwner, stored_text(why_no_room(change, vm, obstacle)),
           "The VM starts when a node can take it. See why each node is rejected: 'failsim explain "
-          "placement " + quoted_name(vm.name()) + "'."};
+          "placement " +
+              quoted_name(vm.name()) + "'."};
 }
 
 std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node) {
@@ -425,7 +432,7 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
     begin_retry_round(vm);
     change.set_trigger(vm, pb::TRIGGER_START);
   }
-  if (place->id() != vm.owner()) change.give(vm, *place, kMovedWhileOff);
+  if (place->id() != vm.owner()) change.give(vm, *place, why(Why::MOVED_WHILE_OFF));
   const bool is_stopped = is_turned_off || *method == VmMethod::kSave;
   if (is_stopped || *method == VmMethod::kStartUp) {
     note_persistent_state(change, vm.name(), !is_stopped);
@@ -497,7 +504,7 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
   const Plan& plan = plan_under_way(vm);
   change.vm_event("vm-operation-failed", vm)
       .text("method", name(plan.method))
-      .text("reason", command.message());
+      .reason(change.reason(command.message()));
   const bool saving = plan.method == VmMethod::kSave || plan.method == VmMethod::kSavePaused;
   const bool is_incompatible = result == VMTaskResult::kIncompatibleSavedStateError &&
                                change.version() >= ApplyVersion::kTimedOperations;

@@ -21,6 +21,7 @@ void use_up_next_offline_action(Change& change, const std::string& vm);
 // Returns the error for a VM that should run, but fits on no node.
 // `obstacle` is the planner's explanation if the cause is not memory.
 Error no_room_for(const Change& change, const pb::Vm& vm, const std::string& obstacle = "");
+Why why_no_room(const Change& change, const pb::Vm& vm, const std::string& obstacle);
 // Returns an error if the VM cannot start on `node`, which is Up.
 std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node);
 

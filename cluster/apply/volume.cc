@@ -15,6 +15,7 @@
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 
@@ -45,7 +46,7 @@ void enter_state(Change& change, pb::SharedVolume volume, const VolumeTransition
       .named("from", volume.state())
       .named("to", turn.to)
       .text("coordinator", coordinator.name())
-      .text("reason", turn.reason);
+      .reason(turn.reason);
   volume.set_state(turn.to);
   volume.set_since_ns(state.policy_time());
   volume.set_coordinator(turn.coordinator);
@@ -150,7 +151,7 @@ void balance_volumes(Change& change, NodeId to) {
     if (load(*next) < coordinated[to] + 2) return;
     --coordinated[next->coordinator()];
     ++coordinated[to];
-    enter_state(change, *next, {pb::VOLUME_PAUSED, to, 0, "CsvBalancer spreads the coordinators"});
+    enter_state(change, *next, {pb::VOLUME_PAUSED, to, 0, why(Why::VOLUMES_BALANCED)});
     settle_volume(change, next->name());
     movable.erase(next);
   }
@@ -230,7 +231,7 @@ void apply_move_volume(Change& change, const pb::Request::MoveVolume& request) {
                           "See 'failsim volume show " + quoted_name(name) + "'."});
   }
   if (to != volume->coordinator()) {
-    enter_state(change, *volume, {pb::VOLUME_PAUSED, to, 0, "a client has moved it"});
+    enter_state(change, *volume, {pb::VOLUME_PAUSED, to, 0, in_words("a client has moved it")});
   }
   accept_for_volume(change, name, "move");
 }
@@ -308,6 +309,29 @@ void apply_turns(Change& change, const pb::Command::Turns& command) {
   for (const std::string& name : command.vms()) {
     if (const pb::Vm* vm = change.state().vm(name)) take_turn(change, *vm);
   }
+}
+
+void apply_storage_seen(Change& change, const pb::Command::StorageSeen& command) {
+  const pb::Node* found = change.state().node(command.node());
+  const bool is_silent = command.silent_ns() != 0;
+  if (!lives(change.state(), command.node(), command.incarnation()) ||
+      is_storage_silent(*found) == is_silent) {
+    return change.too_late();
+  }
+  pb::Node node = *found;
+  const Duration silence =
+      change.wall_time() - std::max(command.silent_ns(), node.storage_silent_ns());
+  const auto silent_ms = static_cast<std::uint64_t>(std::max<Duration>(silence, 0) / kMillisecond);
+  const std::string object = "node/" + node.name();
+  if (is_silent) {
+    change.event("storage-silent", object, node.id()).number("for_ms", silent_ms);
+  } else {
+    change.event("storage-silence-ended", object, node.id())
+        .number("for_ms", silent_ms)
+        .flag("has_expired", command.has_expired());
+  }
+  node.set_storage_silent_ns(command.silent_ns());
+  change.put(std::move(node));
 }
 
 }  // namespace failsim

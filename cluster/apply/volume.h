@@ -25,5 +25,6 @@ void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure);
 // Fails the move because the node that performs it can no longer do so.
 void abort_storage_move(Change& change, pb::Vm& vm, const std::string& reason);
 void apply_turns(Change& change, const pb::Command::Turns& command);
+void apply_storage_seen(Change& change, const pb::Command::StorageSeen& command);
 
 }  // namespace failsim

@@ -28,7 +28,7 @@ void turn_witness(Change& change, pb::ResourceState to) {
   } else if (change.command().has_request()) {
     row.clear_restarts_ns();
   }
-  change.turn(row, to, to == pb::RESOURCE_FAILED ? kFailedByClient : "");
+  change.turn(row, to, to == pb::RESOURCE_FAILED ? why(Why::FAILED_BY_CLIENT) : Why());
   pb::Cluster cluster = state.cluster();  // The event has changed this row.
   *cluster.mutable_witness_resource() = std::move(row);
   state.put(std::move(cluster));

@@ -172,7 +172,8 @@ void take_turn(Change& change, const pb::Vm& found) {
       break;
     case VmTransition::Kind::kFails:
       vm.set_asked_to_fail(true);
-      vm.set_fails_because(std::string(turn->reason));
+      vm.set_fails_because(stored_text(why(turn->reason)));
+      if (change.version() >= ApplyVersion::kWitnesses) vm.set_fails_for(turn->reason);
       change.begin(vm, VmMethod::kTurnOff, 0);
       break;
   }

@@ -69,6 +69,8 @@ enum class Mistake : std::uint8_t {
   kForgetDataDisks,
   // Reports.
   kHideRestart,
+  kDateOutageLate,
+  kIgnoreWaits,
 };
 
 struct PlantedMistake {

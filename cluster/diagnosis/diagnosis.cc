@@ -82,6 +82,7 @@ std::vector<Problem> diagnose(const ClusterState& state, const Observed& observe
   for (const auto& [id, node] : state.nodes()) examination.check_node(*node);
   for (NetworkId id = 1; id <= state.layout().networks; ++id) examination.check_network(id);
   for (const auto& [key, volume] : state.volumes()) examination.check_volume(*volume);
+  examination.check_silent_storage();
   examination.check_capacity();
   for (const auto* groups : {&state.vms(), &state.groups_without_vm(), &state.core_groups()}) {
     for (const auto& [key, group] : *groups) examination.check_group(*group);

@@ -43,6 +43,7 @@ struct NodeView {
 struct Observed {
   std::int64_t clock_ns = 0;  // With 0, the Unix time of the last log entry stands in for it.
   const NodeView* view = nullptr;
+  // An entry without a report means that the VM's owner was asked and has not answered.
   const std::map<std::string, std::optional<pb::PeerMessage::LiveReply>>* live = nullptr;
 };
 
@@ -53,5 +54,7 @@ std::vector<Problem> problems_of_group(const ClusterState& state, const pb::Vm& 
 
 // Returns the VM's problem with its storage, which is the only kind that Hyper-V knows of.
 std::optional<ReasonId> storage_reason(const ClusterState& state, const pb::Vm& vm);
+// Returns true if Hyper-V has paused the VM because of that problem.
+bool is_paused_critical(const ClusterState& state, const pb::Vm& vm);
 
 }  // namespace failsim::diagnosis

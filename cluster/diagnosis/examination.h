@@ -29,6 +29,7 @@ class Examination {
   void check_node(const pb::Node& node);
   void check_network(NetworkId network);
   void check_volume(const pb::SharedVolume& volume);
+  void check_silent_storage();
   void check_capacity();
 
   // ---- roles.cc ----

@@ -10,7 +10,9 @@
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/storage_spaces.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/witness.h"
 
@@ -95,8 +97,9 @@ void Examination::check_absent_node(const pb::Node& node) {
     report(ReasonId::kNodeDown, "The cluster has lost contact with it.");
   } else {
     report(ReasonId::kNodeDown, node.computer_fate() == pb::FATE_ENDED
-                                    ? "Its computer has stopped."
-                                    : "Its Cluster service has stopped.");
+                                    ? "Its computer stopped, and it has not rejoined the cluster."
+                                    : "Its Cluster service stopped, and it has not rejoined the "
+                                      "cluster.");
   }
 }
 
@@ -192,6 +195,22 @@ void Examination::check_volume(const pb::SharedVolume& volume) {
   if (health != SpaceHealth::kDegraded && health != SpaceHealth::kRepairing) return;
   report(health == SpaceHealth::kDegraded ? ReasonId::kVolumeDegraded : ReasonId::kVolumeRepairing,
          "It is not fully resilient: " + missing_copies(state_, volume) + ".", "volume-degraded");
+}
+
+void Examination::check_silent_storage() {
+  std::vector<std::string> nodes;
+  std::int64_t since_ns = kNever;
+  for (const auto& [id, node] : state_.nodes()) {
+    if (!is_storage_silent(*node)) continue;
+    nodes.push_back(node->name());
+    since_ns = std::min(since_ns, node->storage_silent_ns());
+  }
+  if (nodes.empty()) return;
+  for (std::string& volume : volume_names(state_)) {
+    if (if_unavailable(state_, volume) != nullptr) continue;
+    add({ReasonId::kVolumeNotResponding, std::move(volume),
+         "It does not answer " + few_names(nodes) + ".", since_ns});
+  }
 }
 
 void Examination::check_capacity() {

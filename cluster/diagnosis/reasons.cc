@@ -100,6 +100,9 @@ constexpr Reason kReasons[] = {
      "Detached", "is detached", "See: failsim volume show NAME",
      "A volume of Storage Spaces Direct lacks too many copies, or its pool has no quorum.",
      "VirtualDisks.Detached", "Critical"},
+    {ReasonId::kVolumeNotResponding, "volume-not-responding", Subject::kVolume, Severity::kCritical,
+     "not responding", "is not responding", "See: failsim explain incident",
+     "Some nodes report that the volume has not answered them for `GuestWaitThreshold`."},
     {ReasonId::kVolumeFull, "volume-full", Subject::kVolume, Severity::kCritical, "nearly full",
      "is nearly full", "See: failsim volume show NAME",
      "A volume that has a `Size`, or is in a storage pool, is at least 90 % full.",
@@ -146,7 +149,12 @@ constexpr Reason kReasons[] = {
      "The owner node is Up, but does not report the guest."},
     {ReasonId::kVmPausedOnStorage, "vm-paused-on-storage", Subject::kVm, Severity::kCritical,
      "waiting for storage", "is waiting for storage", "See: failsim explain group NAME",
-     "The VM cannot use one of its volumes. Hyper-V shows a running VM as PausedCritical."},
+     "The VM cannot use one of its volumes, or its guest has waited for `GuestWaitThreshold` for a "
+     "disk write. Hyper-V shows a running VM as PausedCritical, but a wait only with "
+     "`PauseVmsWithoutStorage`."},
+    {ReasonId::kVmWaitingForPages, "vm-waiting-for-pages", Subject::kVm, Severity::kCritical,
+     "waiting for pages", "is waiting for pages", "See: failsim explain migration NAME",
+     "In post-copy, the guest has waited for `GuestWaitThreshold` for pages from the source node."},
     {ReasonId::kVmFrozen, "vm-frozen", Subject::kVm, Severity::kCritical, "frozen", "is frozen",
      "See: failsim explain incident", "The owner node reports that the guest does not execute."},
     {ReasonId::kVmHung, "vm-hung", Subject::kVm, Severity::kCritical, "hung", "is hung",

@@ -10,6 +10,7 @@
 #include "cluster/state/outages.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
@@ -34,11 +35,28 @@ bool restarts_after_failure(const pb::Vm& vm) {
          outage->cause() != pb::Outage::OFFLINE_MOVE;
 }
 
+bool lacks_volume(const ClusterState& state, const pb::Vm& vm) {
+  return is_paused_by_isolation(state, vm) || (holds_memory(vm) && !has_usable_volumes(state, vm));
+}
+
+// A guest that is still starting, or is arriving, has no measured wait. Its node's report counts.
+bool waits_for_disk(const ClusterState& state, const pb::Vm& vm) {
+  if (!owner_lives(state, vm)) return false;
+  const pb::Outage* wait = open_wait(vm);
+  return (wait != nullptr && wait->cause() == pb::Outage::STORAGE) ||
+         (vm.want() == pb::GUEST_RUNNING && is_storage_silent(*state.node(vm.owner())));
+}
+
 }  // namespace
 
+bool is_paused_critical(const ClusterState& state, const pb::Vm& vm) {
+  return lacks_volume(state, vm) ||
+         (waits_for_disk(state, vm) && is_storage_silent(*state.node(vm.owner())) &&
+          !vm.is_unclustered() && state.cluster_dword("PauseVmsWithoutStorage") != 0);
+}
+
 std::optional<ReasonId> storage_reason(const ClusterState& state, const pb::Vm& vm) {
-  if (is_paused_by_isolation(state, vm) || (holds_memory(vm) && !has_usable_volumes(state, vm)))
-    return ReasonId::kVmPausedOnStorage;
+  if (lacks_volume(state, vm) || waits_for_disk(state, vm)) return ReasonId::kVmPausedOnStorage;
   if (lost_volume(state, vm) != nullptr) return ReasonId::kVmStorageLost;
   return std::nullopt;
 }
@@ -149,11 +167,14 @@ std::string Examination::unmet_needs(const pb::Vm& group, NeedId rule) const {
 
 // Returns true if the VM can use its storage.
 bool Examination::check_storage(const pb::Vm& vm) {
-  if (are_volumes_usable_ && owner_lives(state_, vm)) return true;
+  if (are_volumes_usable_ && owner_lives(state_, vm) && !waits_for_disk(state_, vm)) return true;
   const std::optional<ReasonId> reason = storage_reason(state_, vm);
   if (!reason) return true;
   std::string cause = unmet_needs(vm, NeedId::kVolume);
-  if (cause.empty()) {
+  if (cause.empty() && !lacks_volume(state_, vm)) {
+    cause = "Its disk writes on " + state_.names().node(vm.owner()) +
+            " do not complete in time (GuestWaitThreshold).";
+  } else if (cause.empty()) {
     cause = is_paused_by_isolation(state_, vm)
                 ? "An isolated node cannot use Cluster Shared Volumes (PauseIsolatedVms)."
                 : "One of its volumes is Paused.";
@@ -188,6 +209,11 @@ void Examination::check_guest(const pb::Vm& vm) {
     return add(ReasonId::kVmFailed, vm, "The cluster is about to apply its restart policy.");
   if (state_of(vm) != VmState::kRunning) return;
   if (vm.is_hung()) return add(ReasonId::kVmHung, vm, "Its guest sends no heartbeat.");
+  if (open_wait(vm) != nullptr) {
+    return add(ReasonId::kVmWaitingForPages, vm,
+               "The source node of its live migration does not send them in time "
+               "(GuestWaitThreshold).");
+  }
   if (vm.has_failed_application())
     add(ReasonId::kVmApplicationFailed, vm, "Its guest reports a critical application.");
 
@@ -195,7 +221,9 @@ void Examination::check_guest(const pb::Vm& vm) {
   if (view == nullptr || !view->is_current || !owner_lives(state_, vm)) return;
   const auto* report = report_on(vm);
   if (report == nullptr) {
-    if (view->has_asked_all_owners || unreachable_.contains(vm.owner()))
+    const bool was_asked = view->has_asked_all_owners ||
+                           (observed_.live != nullptr && observed_.live->contains(vm.name()));
+    if (was_asked || unreachable_.contains(vm.owner()))
       add(ReasonId::kVmNotResponding, vm, "Its node " + owner + " does not answer.");
   } else if (!report->has_guest()) {
     add(ReasonId::kVmNotResponding, vm, "Its node " + owner + " has no guest for it.");

@@ -18,7 +18,7 @@ class SentenceWriter {
   std::string write() const {
     for (const SentenceRow& row : sentence_rows()) {
       if (row.kind.text != event_.kind()) continue;
-      if (row.field.empty() || field_text(field(row.field)) == fill(row.value)) {
+      if (row.field.empty() || compared(row.field) == fill(row.value)) {
         return fill(row.pattern);
       }
     }
@@ -27,6 +27,11 @@ class SentenceWriter {
 
  private:
   using Field = pb::EventRecord::Field;
+
+  std::string compared(std::string_view name) const {
+    return name == "reason_code" ? std::string(row_of(reason_code(event_)).name)
+                                 : field_text(field(name));
+  }
 
   // The inserted values are never searched for placeholders, because they contain users' text.
   std::string fill(std::string_view pattern) const {
@@ -73,9 +78,10 @@ class SentenceWriter {
     return text;
   }
 
-  static std::string formatted(const Field& value, std::string_view format) {
+  std::string formatted(const Field& value, std::string_view format) const {
     const std::uint64_t number = value.number();
-    if (format == "cause") return cause(value.text());
+    if (format == "cause")
+      return cause(value.name() == "reason" ? reason_of(event_) : in_words(value.text()));
     if (format == "name") return quoted(value.text());
     if (format == "brief") return brief(value.text());
     if (format == "size") return show_size(number);
@@ -93,9 +99,10 @@ class SentenceWriter {
   }
 
   // A reason that is a sentence with a colon of its own stays a separate sentence.
-  static std::string cause(const std::string& reason) {
+  static std::string cause(const Why& why) {
+    const std::string reason = stored_text(why);
     if (reason.empty()) return "";
-    const std::string clause = reason_clause(reason);
+    const std::string clause = reason_clause(why);
     const bool is_separate = clause.find(": ") != std::string::npos && reason[0] >= 'A' &&
                              reason[0] <= 'Z' && reason.substr(1).starts_with(clause.substr(1));
     return is_separate ? ". " + reason.substr(0, clause.size()) : ": " + clause;

@@ -18,7 +18,8 @@ struct SentenceRow {
   //   {FIELD}             a field as it is stored
   //   {FIELD|FORMAT}      a field in one of the formats of sentence.cc
   std::string_view pattern;
-  // If `field` is set, it must equal `value`, which may contain placeholders, too.
+  // If `field` is set, it must equal `value`, which may contain placeholders, too. The field
+  // "reason_code" is the name of the event's reason (reasons.h).
   std::string_view field = {};
   std::string_view value = {};
 };

@@ -34,6 +34,8 @@ void Coordinator::elected(const ClusterState& state, Index applied) {
   guests_.elected(applied);
   migrations_.elected();
   storage_.elected();
+  hosts_.elected();
+  silences_.elected();
   cold_start_.elected(state);
   scheduler_.elected(state);
   resources_.elected();
@@ -74,11 +76,20 @@ void Coordinator::report(NodeId from, Incarnation incarnation,
     due_.insert(transfer.vm());
   }
   if (!report.pauses().empty()) *pauses_[from].mutable_guests() = report.pauses();
+  if (report.has_storage_silent_ns())
+    silences_.report(from, incarnation, report.storage_silent_ns());
 }
 
 void Coordinator::storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply) {
   is_idle_ = false;
   for (std::string& vm : storage_.take(from, reply)) due_.insert(std::move(vm));
+  hosts_.take(from, reply);
+}
+
+bool Coordinator::hold(const ClusterState& state, const pb::Request& request, Time now) {
+  if (!hosts_.hold(state, request, now)) return false;
+  is_idle_ = false;
+  return true;
 }
 
 void Coordinator::applied(const ClusterState& state, const Applied& applied, Index index) {
@@ -132,6 +143,8 @@ std::vector<Proposal> Coordinator::decide(const LeaderView& view) {
   resources_.decide(decision);
   turns_.decide(decision);
   decide_pauses(decision);
+  hosts_.decide(decision, storage_.requests());
+  silences_.decide(decision, is_tick);
   vm_bound_.decide(decision);
   role_bound_.decide(decision);
   // The heartbeat interval may have become shorter since the last tick.

@@ -5,6 +5,8 @@
 //   guest_watch.h          operations of VMs, and guests that were lost
 //   migration_conductor.h  migrations whose next condition has come
 //   target_storage.h       moves whose target node has to reach the Cluster Shared Volume
+//   host_checks.h          requests that a VM's host has to acknowledge
+//   silence_watch.h        nodes that storage does not answer
 //   scheduler.h            every start, stop and move of a group, as the planner decides it
 //   resource_watch.h       resources whose properties say how they behave
 //   transition_watch.h           what takes time for a VM, and shared volumes
@@ -26,12 +28,14 @@
 #include "cluster/leader/cold_start.h"
 #include "cluster/leader/decision.h"
 #include "cluster/leader/guest_watch.h"
+#include "cluster/leader/host_checks.h"
 #include "cluster/leader/lease_bound_watch.h"
 #include "cluster/leader/migration_conductor.h"
 #include "cluster/leader/network_watch.h"
 #include "cluster/leader/node_watch.h"
 #include "cluster/leader/resource_watch.h"
 #include "cluster/leader/scheduler.h"
+#include "cluster/leader/silence_watch.h"
 #include "cluster/leader/target_storage.h"
 #include "cluster/leader/transition_watch.h"
 #include "cluster/proto/command.pb.h"
@@ -54,6 +58,8 @@ class Coordinator {
   void elected(const ClusterState& state, Index applied);
   void report(NodeId from, Incarnation incarnation, const pb::PeerMessage::Report& report);
   void storage_probed(NodeId from, const pb::PeerMessage::StorageProbeReply& reply);
+  // Returns true if decide() is going to propose the request, once its hosts have acknowledged it.
+  bool hold(const ClusterState& state, const pb::Request& request, Time now);
   void applied(const ClusterState& state, const Applied& applied, Index index);
   void proposed(const Proposal& proposal, Index index);
   // Adds to a command about to be proposed how far the migrations are that it may end, when
@@ -84,6 +90,8 @@ class Coordinator {
   GuestWatch guests_;
   MigrationConductor migrations_;
   TargetStorage storage_;
+  HostChecks hosts_;
+  SilenceWatch silences_;
   ColdStart cold_start_;
   Scheduler scheduler_;
   ResourceWatch resources_;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "cluster/event/reasons.h"
 #include "cluster/leader/plan_commands.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
@@ -30,14 +31,24 @@ bool satisfies(pb::GuestCondition condition, GuestCondition wait) {
 }
 
 // The operation's step is done.
-pb::Command step_done(const pb::Vm& vm) {
+pb::Command step_done(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& guest) {
   pb::Command command;
   pb::Command::VmStep& step = *command.mutable_vm_step();
   step.set_vm(vm.name());
   *step.mutable_epoch() = vm.epoch();
   step.set_boot_id(vm.boot_id());
   step.set_step(vm.operation().step());
+  step.set_running_ns(guest.running_ns());
+  *step.mutable_history() = guest.history();
   return command;
+}
+
+Why why_failed(const pb::PeerMessage::Report::Guest& guest) {
+  const bool lacks_memory = guest.task_result() == number(VMTaskResult::kOutOfMemoryError);
+  return why(guest.has_lost_quorum() ? Why::GUEST_LOST_QUORUM
+             : lacks_memory          ? Why::GUEST_LACKS_MEMORY
+                                     : Why::GUEST_FAILED,
+             guest.error());
 }
 
 pb::Command step_failed(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& guest) {
@@ -51,13 +62,15 @@ pb::Command step_failed(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& 
   const bool has_result = guest.task_result() != number(VMTaskResult::kSuccess);
   failed.set_task_result(has_result ? guest.task_result() : number(VMTaskResult::kUnexpectedError));
   failed.set_message(guest.error());
+  *command.mutable_reason() = why_failed(guest);
   return command;
 }
 
-pb::Command restart(const pb::Vm& vm, const pb::Node& target, const std::string& reason) {
+pb::Command restart(const pb::Vm& vm, const pb::Node& target, const Why& reason) {
   pb::Command command;
   pb::Command::Failover& failover = *command.mutable_failover();
-  failover.set_reason(reason);
+  failover.set_reason(stored_text(reason));
+  *command.mutable_reason() = reason;
   pb::Command::Failover::Assignment& assignment = *failover.add_assignments();
   assignment.set_vm(vm.name());
   *assignment.mutable_epoch() = vm.epoch();
@@ -142,7 +155,7 @@ std::optional<planner::GuestFailure> GuestWatch::decide(Decision& decision, cons
   const GuestCondition wait = plan_under_way(vm).steps[vm.operation().step()].wait;
   const bool has_come = satisfies(condition, wait) || (hangs && wait == GuestCondition::kRunning);
   if ((!has_come || vm.operation().has_wait()) && !is_failure(condition)) return std::nullopt;
-  decision.propose(step_key(vm.name()), step_done(vm));
+  decision.propose(step_key(vm.name()), step_done(vm, said.guest));
   return std::nullopt;
 }
 
@@ -159,10 +172,11 @@ std::optional<planner::GuestFailure> GuestWatch::decide_lost(Decision& decision,
   }
   if (starts_cold) {
     decision.propose(planner::key_of(vm),
-                     restart(vm, *view.state.node(vm.owner()), said.guest.error()));
+                     restart(vm, *view.state.node(vm.owner()), why_failed(said.guest)));
     return std::nullopt;
   }
-  return planner::GuestFailure{said.guest.error(), decision.policy_now(), image_lost};
+  return planner::GuestFailure{said.guest.error(), decision.policy_now(), image_lost,
+                               why_failed(said.guest).code()};
 }
 
 }  // namespace failsim

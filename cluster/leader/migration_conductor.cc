@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "cluster/base/error.h"
+#include "cluster/event/reasons.h"
 #include "cluster/leader/job_steps.h"
 #include "cluster/migration/deadlines.h"
 #include "cluster/migration/post_copy.h"
@@ -87,25 +88,36 @@ pb::Command abort_of_broken(const pb::Task& task, const Transfer& broken) {
       task_result_of(broken.task_result()).value_or(VMTaskResult::kUnexpectedError);
   const Code code = result == VMTaskResult::kOutOfMemoryError ? Code::kNoSystemResources
                                                               : Code::kOperationAborted;
-  return abort_of(task, result, code, broken.error());
+  pb::Command command = abort_of(task, result, code, broken.error());
+  *command.mutable_reason() = why(broken.failed_for());
+  return command;
+}
+
+pb::Command abort_for_obstacle(const ClusterState& state, const pb::Task& task,
+                               const Error& obstacle) {
+  pb::Command command =
+      abort_of(task, VMTaskResult::kUnexpectedError, obstacle.code, obstacle.message);
+  if (obstacle.code == Code::kNodePaused)
+    *command.mutable_reason() = why_at(Why::TARGET_PAUSED, state.names().node(task.job().target()));
+  return command;
 }
 
 pb::Command abort_without_target(const pb::Task& task, const ClusterNames& names) {
   const pb::MigrationJob& job = task.job();
   return abort_of(task, VMTaskResult::kUnexpectedError, Code::kNodeDown,
                   "The target " + names.node(job.target()) + " died during " +
-                      std::string(name(phase_of(job))) + "; VM '" + job.vm() + "' stays on " +
-                      names.node(job.source()) + ".");
+                      std::string(name(phase_of(job))) + ", so VM '" + job.vm() +
+                      "' does not move there.");
 }
 
-pb::Command abort_too_late(const pb::Task& task, const ClusterNames& names) {
+pb::Command abort_too_late(const pb::Task& task) {
   const pb::MigrationJob& job = task.job();
   const std::string_view limit = limit_of_deadline(phase_of(job), job.phase_deadline_ns(),
                                                    job.started_ns(), job.parameters().timeout_ns());
   return abort_of(task, VMTaskResult::kTimeOutError, Code::kTimeout,
                   "The migration of VM '" + job.vm() + "' timed out in " +
-                      std::string(name(phase_of(job))) + "; the VM stays on " +
-                      names.node(job.source()) + ". The limit is " + std::string(limit) + ".");
+                      std::string(name(phase_of(job))) + ". The limit is " + std::string(limit) +
+                      ".");
 }
 
 // ---- Post-copy: the owner is the target, and pages are missing there
@@ -252,8 +264,8 @@ void MigrationConductor::decide_job(Decision& decision, const pb::Vm& vm, const 
   keep_rounds(decision, sides);
   if (pages_follow(vm, task)) return decide_pages(decision, sides);
   if (const std::optional<Error> obstacle = new_obstacle(decision.state(), job)) {
-    return decision.propose(migration_key(job.vm()), abort_of(task, VMTaskResult::kUnexpectedError,
-                                                              obstacle->code, obstacle->message));
+    return decision.propose(migration_key(job.vm()),
+                            abort_for_obstacle(decision.state(), task, *obstacle));
   }
   if (complete(decision, sides)) return;
   if (follow_request(decision, sides)) return;
@@ -356,7 +368,7 @@ bool MigrationConductor::abort(Decision& decision, const Sides& sides) {
     decision.look_again_at(add(view.now, deadline - view.cluster_now));
     return false;
   }
-  decision.propose(key, abort_too_late(sides.task, decision.state().names()));
+  decision.propose(key, abort_too_late(sides.task));
   return true;
 }
 

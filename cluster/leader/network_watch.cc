@@ -101,8 +101,9 @@ void NetworkWatch::prune(Decision& decision, const BrokenLinks& rifts, Duration 
     pb::Command::NodeDown& down = *command.mutable_node_down();
     down.set_node(id);
     down.set_incarnation(node->incarnation());
-    down.set_reason(std::string(kCutOffFrom) +
-                    view.state.names().node(static_cast<NodeId>(std::countr_zero(apart)) + 1));
+    *command.mutable_reason() = why_at(
+        Why::CUT_OFF, view.state.names().node(static_cast<NodeId>(std::countr_zero(apart)) + 1));
+    down.set_reason(stored_text(command.reason()));
     decision.propose("node/" + node->name(), std::move(command));
   }
 }

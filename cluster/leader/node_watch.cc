@@ -179,12 +179,12 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
     return decision.propose(key, std::move(command));
   }
   const bool proven_dead = is_replaced || node.fenced() || is_dead(node.id(), node.incarnation());
-  std::optional<std::string> reason;
+  std::optional<Why> reason;
   if (proven_dead) {
     const bool has_fate =
         node.computer_fate() == pb::FATE_ENDED || node.computer_fate() == fate_of(view, node);
     const bool is_told = node.state() == pb::NODE_DOWN ? node.fenced() && has_fate : is_self;
-    if (!is_told && node.state() != pb::NODE_JOINING) reason = kProcessDead;
+    if (!is_told && node.state() != pb::NODE_JOINING) reason = why(Why::PROCESS_DEAD);
   } else if (node.state() == pb::NODE_UP && !is_self && view.now >= regroups_until_) {
     reason = why_down(decision, node);
   }
@@ -195,7 +195,8 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
     down.set_fenced(proven_dead);
     if (proven_dead) down.set_computer_fate(fate_of(view, node));
     down.set_left(has_left(node));
-    down.set_reason(*reason);
+    down.set_reason(stored_text(*reason));
+    *command.mutable_reason() = *reason;
     return decision.propose(key, std::move(command));
   }
   const bool returns = may_join && !is_joining && node.state() == pb::NODE_DOWN && !node.fenced() &&
@@ -298,15 +299,13 @@ bool NodeWatch::is_silent(const Decision& decision, NodeId node) const {
 
 // Why a node that is Up has to be called Down; nothing if it has not. A node that is heard and
 // holds no lease is as good as silent: its guests stand still, whatever it says of itself.
-std::optional<std::string> NodeWatch::why_down(const Decision& decision,
-                                               const pb::Node& node) const {
+std::optional<Why> NodeWatch::why_down(const Decision& decision, const pb::Node& node) const {
   const LeaderView& view = decision.view();
-  const auto in_ms = [](Duration time) { return std::to_string(time / kMillisecond) + " ms"; };
   if (is_silent(decision, node.id())) {
     const bool is_heard = view.detector.hears(node.id(), view.now);
     const TimeByDistance& times = view.state.detection_times();
-    return std::string(kSilentFor) +
-           in_ms(is_heard ? times.shortest() : times.between(view.self, node.id()));
+    return why_after(Why::HEARTBEATS_MISSED,
+                     is_heard ? times.shortest() : times.between(view.self, node.id()));
   }
   const Duration overdue = view.now - last_leased(view, node) - decision.detection_time();
   if (overdue < 0) return std::nullopt;
@@ -314,7 +313,7 @@ std::optional<std::string> NodeWatch::why_down(const Decision& decision,
   const std::optional<Duration> pruning = pruning_timeout(view.state);
   if (pruning && overdue < *pruning + 4 * view.state.heartbeat_intervals().longest())
     return std::nullopt;
-  return std::string(kWithoutLeaseFor) + in_ms(decision.detection_time());
+  return why_after(Why::LEASE_NOT_RENEWED, decision.detection_time());
 }
 
 // Whether a node that is Down, though its process lives, can do its part again.

@@ -64,7 +64,7 @@ class NodeWatch {
   static void decide_seats(Decision& decision);
   static void decide_level(Decision& decision);
   static void decide_witness(Decision& decision);
-  std::optional<std::string> why_down(const Decision& decision, const pb::Node& node) const;
+  std::optional<pb::Reason> why_down(const Decision& decision, const pb::Node& node) const;
   bool is_back(const Decision& decision, const pb::Node& node) const;
 
   std::set<std::pair<NodeId, std::uint32_t>> dead_;    // (node, instance)

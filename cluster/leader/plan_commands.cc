@@ -19,10 +19,11 @@ Message& about(Message* message, const pb::Vm& group) {
   return *message;
 }
 
-void add_assignment(const ClusterState& state, const Action& action, std::string_view reason,
+void add_assignment(const ClusterState& state, const Action& action, const Why& reason,
                     pb::Command& command) {
   const pb::Vm& group = *action.group;
-  command.mutable_failover()->set_reason(std::string(reason));
+  command.mutable_failover()->set_reason(stored_text(reason));
+  *command.mutable_reason() = reason;
   auto& assignment = about(command.mutable_failover()->add_assignments(), group);
   assignment.set_to(action.target);
   assignment.set_to_incarnation(state.node(action.target)->incarnation());
@@ -65,9 +66,11 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
     case kAssign:
     case kAssignOffline:
       if (owner_lives(state, group)) {
-        return add_assignment(state, action, kMayRunAgain, batches.restarts.add(decision, group));
+        return add_assignment(state, action, why(Why::MAY_RUN_AGAIN),
+                              batches.restarts.add(decision, group));
       }
-      return add_assignment(state, action, kOwnerGone, batches.failovers.add(decision, group));
+      return add_assignment(state, action, why(Why::OWNER_GONE),
+                            batches.failovers.add(decision, group));
     case kMarkStranded:
     case kMarkWaiting: {
       auto& vm = about(batches.marked.add(decision, group).mutable_out_of_room()->add_vms(), group);
@@ -76,24 +79,25 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
     }
     case kMarkResource:
       return propose_transition(decision, *state.resource(action.reason), pb::RESOURCE_OFFLINE,
-                                std::string(kResourceStranded));
+                                why(Why::RESOURCE_STRANDED));
     case kAbortMigration:
       return decision.propose(migration_key(group.name()),
                               abort_without_owner(group, *state.job_of(group), state.names()));
     case kRestart:
-      add_assignment(state, action, action.reason, command);
+      add_assignment(state, action, action.why, command);
       break;
     case kMoveOffline:
-      add_assignment(state, action, kMovedWhileOff, command);
+      add_assignment(state, action, why(Why::MOVED_WHILE_OFF), command);
       break;
     case kLeaveFailed:
       if (action.target != kNoNode) {
-        add_assignment(state, action, action.reason, command);
+        add_assignment(state, action, action.why, command);
         break;
       }
       command.mutable_group_stays()->set_group(group.name());
       *command.mutable_group_stays()->mutable_epoch() = group.epoch();
       command.mutable_group_stays()->set_reason(action.reason);
+      *command.mutable_reason() = action.why;
       break;
     case kStart:
       about(command.mutable_start_group(), group).set_to(action.target);
@@ -109,6 +113,7 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
       *command.mutable_move()->mutable_epoch() = group.epoch();
       *command.mutable_move()->mutable_migrate() = request_of(action);
       command.mutable_move()->set_reason(action.reason);
+      *command.mutable_reason() = action.why;
       command.mutable_move()->set_trigger(action.trigger);
       break;
   }

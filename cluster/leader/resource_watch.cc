@@ -11,13 +11,14 @@
 namespace failsim {
 
 void propose_transition(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
-                        const std::string& reason) {
+                        const Why& reason) {
   pb::Command command;
   pb::Command::ResourceStep& step = *command.mutable_resource_step();
   step.set_resource(resource.name());
   step.set_turn(resource.turn());
   step.set_to(to);
-  step.set_reason(reason);
+  step.set_reason(stored_text(reason));
+  *command.mutable_reason() = reason;
   decision.propose("resource/" + resource.name(), std::move(command));
 }
 

@@ -13,7 +13,7 @@ namespace failsim {
 
 // It comes too late if the resource has changed by then.
 void propose_transition(Decision& decision, const pb::Resource& resource, pb::ResourceState to,
-                        const std::string& reason);
+                        const pb::Reason& reason);
 
 class ResourceWatch {
  public:

@@ -43,6 +43,7 @@ pb::PeerMessage::Heartbeat Bulletins::beat(Time now) const {
   }
   beat.set_program_level(kProgramLevel);
   beat.set_boot_incarnation(parts_.boot_incarnation);
+  beat.set_unrecorded_ns(parts_.pauses.oldest_unrecorded(parts_.replica.state()));
   beat.set_store_id(parts_.log.store_id());
   const KnownProcess former = parts_.history.former();
   beat.mutable_former()->set_incarnation(former.process);

@@ -14,6 +14,7 @@
 #include "cluster/base/pace.h"
 #include "cluster/base/time.h"
 #include "cluster/member/local_work.h"
+#include "cluster/member/pause_reporter.h"
 #include "cluster/member/peers.h"
 #include "cluster/member/replica.h"
 #include "cluster/membership/failure_detector.h"
@@ -35,6 +36,7 @@ class Bulletins {
     LocalWork& local;
     const StoreHistory& history;
     LeaseHolder& lease;
+    const PauseReporter& pauses;
     Incarnation boot_incarnation = 0;
   };
 

@@ -212,6 +212,13 @@ void Leadership::hand_over(Time now, raft::Output& out) {
   if (log_.hand_over(now, is_wanted, out)) hands_over_from_ = now + kBetweenAttempts;
 }
 
+void Leadership::take(Time now, const pb::Request& request, raft::Output& out) {
+  if (coordinator_.hold(replica_.state(), request, now)) return;
+  pb::Command command;
+  *command.mutable_request() = request;
+  propose(now, std::move(command), out);
+}
+
 std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Output& out) {
   command.set_cluster_time_ns(replica_.cluster_time(now));
   command.set_wall_time_ns(config_.wall_time_origin_ns + now);

@@ -8,6 +8,7 @@
 
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/migration_state.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/unclustered.h"
@@ -21,7 +22,7 @@ bool same(const GuestOrder& a, const GuestOrder& b) {
   return a.epoch == b.epoch && a.boot_id == b.boot_id && a.want == b.want && a.origin == b.origin &&
          a.image_job == b.image_job && a.image_attempt == b.image_attempt &&
          a.is_unleased == b.is_unleased && a.lease_change == b.lease_change &&
-         a.lacks_storage == b.lacks_storage;
+         a.lacks_storage == b.lacks_storage && a.held_for == b.held_for;
 }
 
 // The fields of an order that share_bandwidth() sets.
@@ -64,6 +65,7 @@ void add(const TransferReport& said, std::int64_t resumed_at, const ClusterState
   transfer.mutable_rounds()->Add(said.rounds.begin(), said.rounds.end());
   transfer.set_post_copy(said.post_copy);
   transfer.set_percent(said.percent);
+  transfer.set_failed_for(said.failed_for);
   transfer.set_resumed_ns(resumed_at);
 }
 
@@ -153,13 +155,25 @@ Time LocalWork::next_deadline(const ClusterState& state, const LeaseHolder& leas
 }
 
 void LocalWork::properties_changed(const ClusterState& state, Effects& out) {
-  if (has_role_lease_expired_) order_storage_access(state, out);
+  if (has_role_lease_expired_ || is_storage_silent_) order_storage_access(state, out);
+}
+
+void LocalWork::take(const StorageSilence& silence, const ClusterState& state, Effects& out) {
+  is_storage_silent_ = silence.since_ns != 0;
+  order_storage_access(state, out);
+}
+
+bool LocalWork::lacks_storage(const ClusterState& state, const pb::Vm& vm) const {
+  // An unclustered guest would stay paused if the Cluster service stopped meanwhile.
+  return (has_role_lease_expired_ && pauses_when_isolated(state, vm)) ||
+         (is_storage_silent_ && !vm.is_unclustered() &&
+          state.cluster_dword("PauseVmsWithoutStorage") != 0);
 }
 
 void LocalWork::order_storage_access(const ClusterState& state, Effects& out) {
   for (auto& [name, last] : guests_) {
     const pb::Vm* vm = state.vm_of_guest(name);
-    const bool lacks = has_role_lease_expired_ && vm != nullptr && pauses_when_isolated(state, *vm);
+    const bool lacks = vm != nullptr && lacks_storage(state, *vm);
     if (std::exchange(last.lacks_storage, lacks) != lacks && last.want == pb::GUEST_RUNNING) {
       out.guests.push_back(last);
     }
@@ -167,13 +181,14 @@ void LocalWork::order_storage_access(const ClusterState& state, Effects& out) {
 }
 
 // The hypervisor remembers a lost boot, so later orders need not repeat this one.
-void LocalWork::terminate_guests(const ClusterState& state, Effects& out) const {
+void LocalWork::terminate_guests(const ClusterState& state, Effects& out) {
   if (state.cluster_dword("EndVmsWithoutQuorum") == 0) return;
   for (const auto& [name, last] : guests_) {
     const pb::Vm* vm = state.vm_of_guest(name);
     const bool has_guest = last.want == pb::GUEST_RUNNING || last.want == pb::GUEST_FROZEN;
     if (!has_guest || vm == nullptr || vm->is_unclustered()) continue;
     out.guests.emplace_back(last).is_terminated = true;
+    terminated_[name] = last.boot_id;
   }
 }
 
@@ -216,13 +231,17 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.epoch = epoch_of(vm->epoch());
     order.boot_id = vm->boot_id();
     order.want = is_held_still(state, *vm) ? pb::GUEST_FROZEN : vm->want();
+    if (order.want != vm->want() && state_of(*vm) == VmState::kRunning &&
+        version_in_force(state) >= ApplyVersion::kWitnesses) {
+      order.held_for = vm->is_hung() ? pb::Outage::GUEST_FAILURE : pb::Outage::STORAGE;
+    }
     order.origin = vm->origin();
     order.image_job = vm->image_job();
     order.image_attempt = vm->image_attempt();
     order.config = vm->config();
     order.is_unleased = is_unleased(state, *vm);
     order.lease_change = vm->lease_change().task();
-    order.lacks_storage = has_role_lease_expired_ && pauses_when_isolated(state, *vm);
+    order.lacks_storage = lacks_storage(state, *vm);
     if (order.want == pb::GUEST_SAVED || order.origin == pb::ORIGIN_SAVED_STATE) {
       order.machine = machine_of(state, *vm);
     }
@@ -237,6 +256,8 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     guests_.erase(last);
     guest_reports_.erase(name);
     failures_.erase(name);
+    running_since_.erase(name);
+    terminated_.erase(name);
     reissue_.erase(name);
     return;
   }
@@ -355,7 +376,10 @@ void LocalWork::take(const GuestReport& report, std::int64_t at) {
   } else if (GuestFailure& first = failures_[report.vm]; first.boot_id != report.boot_id) {
     first = {report.boot_id, at};
   }
-  guest_reports_[report.vm] = report;
+  GuestReport& said = guest_reports_[report.vm];
+  if (report.condition == pb::CONDITION_RUNNING && said.condition != report.condition)
+    running_since_[report.vm] = at;
+  said = report;
   guest_news_.insert(report.vm);
   open_guests_.insert(report.vm);
 }
@@ -410,6 +434,13 @@ void LocalWork::report_guest(const GuestReport& said, const ClusterState& state,
   guest.set_task_result(said.task_result);
   guest.set_error(sentence(said.error));
   if (has_failed(said)) guest.set_failed_ns(failures_.at(said.vm).at);
+  const auto terminated = terminated_.find(said.vm);
+  guest.set_has_lost_quorum(said.condition == pb::CONDITION_IMAGE_LOST &&
+                            terminated != terminated_.end() && terminated->second == said.boot_id);
+  if (said.condition != pb::CONDITION_RUNNING) return;
+  guest.set_running_ns(running_since_.at(said.vm));
+  for (const pb::GuestPauses& earlier : said.history)
+    (*guest.add_history() = earlier).set_vm(vm->name());
 }
 
 // A transfer that fails because its guest has failed is not reported. The leader would abort the

@@ -56,6 +56,8 @@ class LocalWork {
   // because the state may not know of it.
   void end_if_inherited(const GuestReport& report, Effects& out) const;
   void take(const TransferReport& report, std::int64_t at = 0);
+  // Pauses or resumes the guests, as PauseVmsWithoutStorage says.
+  void take(const StorageSilence& silence, const ClusterState& state, Effects& out);
   // What was said of the VM is said anew: of an older row it means nothing.
   void row_changed(const std::string& vm);
   // Something has changed since the last report of either kind, and the leader should hear of it
@@ -88,8 +90,9 @@ class LocalWork {
                        Time now, Effects& out);
   void drop_others(const std::string& vm, TaskId job, TaskId image, Effects& out);
   void order(TransferKey key, TransferOrder order, Effects& out);
+  bool lacks_storage(const ClusterState& state, const pb::Vm& vm) const;
   void order_storage_access(const ClusterState& state, Effects& out);
-  void terminate_guests(const ClusterState& state, Effects& out) const;
+  void terminate_guests(const ClusterState& state, Effects& out);
   void share_bandwidth(const ClusterState& state, Effects& out);
 
   NodeId self_;
@@ -100,6 +103,8 @@ class LocalWork {
   std::map<std::string, GuestReport> guest_reports_;
   // The first report of each failure. A new order makes the hypervisor repeat that report.
   std::map<std::string, GuestFailure> failures_;
+  std::map<std::string, std::int64_t> running_since_;  // of the guests whose report says so
+  std::map<std::string, std::uint64_t> terminated_;    // the boots that ended without quorum
   // The guests whose report may still matter to the leader. A full report looks only at these, so
   // that its cost does not grow with the guests that simply run.
   std::set<std::string> open_guests_;
@@ -111,6 +116,7 @@ class LocalWork {
   std::set<TaskId> held_;
   bool has_role_lease_expired_ = false;
   bool has_vm_lease_expired_ = false;
+  bool is_storage_silent_ = false;
   std::set<std::string> waiting_for_lease_;  // VMs whose source waits to finish
 };
 

@@ -46,15 +46,7 @@ bool Member::hears(NodeId node, Time now) const {
 }
 
 QuorumView Member::quorum(Time now) const {
-  QuorumView view = quorum_view(state(), [&](NodeId member) {
-    if (member == self()) return true;
-    const Incarnation heard = service_->detector().incarnation(member);
-    return heard != 0 && !service_->is_dead(member, heard) && hears(member, now);
-  });
-  view.is_prevented = log().prevents_quorum();
-  view.lacks_term = log().lacks().term();
-  view.lacks_index = log().lacks().index();
-  return view;
+  return service_->quorum(now);
 }
 
 std::uint64_t Member::recovery_epoch() const {

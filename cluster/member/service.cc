@@ -48,7 +48,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       pauses_(config.self, config.incarnation),
       last_seen_(config.wall_time_origin_ns + now, state().cluster().wall_ns()),
       leadership_(config_, peers_, detector_, last_seen_, replica_, raft_),
-      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_,
+      bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_, pauses_,
                   config.boot_incarnation},
                  config.pace, now),
       now_(now),
@@ -74,7 +74,11 @@ void Member::Service::step(Time now, const Event& event, Effects& out) {
   now_ = now;
   const Duration missed = gap > state().heartbeat_interval() ? gap : 0;
   detector_.forgive(missed);
-  if (std::exchange(is_first_step_, false)) local_.start_own_guests(state(), out);
+  if (missed > state().detection_time()) quorum_gaps_.missed(wall_time() - missed, wall_time());
+  if (std::exchange(is_first_step_, false)) {
+    hand_over_pause_rules();
+    local_.start_own_guests(state(), out);
+  }
   local_.follow_leases(state(), lease_, now_, out);  // The event may renew what has just expired.
   const bool is_at_rest = only_hears(now, event);
   // Who leaves is no candidate.
@@ -105,7 +109,8 @@ void Member::Service::follow_log() {
   settle_log();
   if (serves() && !leaving_) {
     send(bulletins_.beats(now_));
-    send_if_any(bulletins_.lease_request(now_));
+    watch_quorum();
+    ask_for_lease();
   }
   if (!clients_.empty()) serve_clients();
   settle_log();
@@ -137,6 +142,40 @@ Time Member::Service::earliest_deadline() const {
   return std::max(local_.next_deadline(state(), lease_, next), now_);
 }
 
+QuorumView Member::Service::quorum(Time now) const {
+  QuorumView view = quorum_view(state(), [&](NodeId member) {
+    if (member == config_.self) return true;
+    const Incarnation heard = detector_.incarnation(member);
+    return heard != 0 && !is_dead(member, heard) && detector_.hears(member, now);
+  });
+  view.is_prevented = raft_.prevents_quorum();
+  view.lacks_term = raft_.lacks().term();
+  view.lacks_index = raft_.lacks().index();
+  return view;
+}
+
+// A node in a ring hears only its neighbours, and so cannot count the votes.
+void Member::Service::watch_quorum() {
+  if (!reports_pauses() || state().ring()) return;
+  const bool has_votes =
+      (now_ >= counts_votes_until_ && has_quorum(now_)) || quorum(now_).has_votes();
+  quorum_gaps_.observe(has_votes, wall_time());
+  if (!leadership_.holds() || version_in_force(state()) < ApplyVersion::kWitnesses) return;
+  if (const auto loss = quorum_gaps_.take_loss(state(), wall_time())) {
+    pb::Command command;
+    *command.mutable_quorum_gap() = *loss;
+    leadership_.propose(now_, std::move(command), log_);
+  }
+}
+
+void Member::Service::ask_for_lease() {
+  std::optional<pb::PeerMessage> request = bulletins_.lease_request(now_);
+  if (!request) return;
+  if (const pb::QuorumGap* gap = quorum_gaps_.recent(state(), wall_time()))
+    *request->mutable_lease_request()->mutable_quorum_gap() = *gap;
+  send(*std::move(request));
+}
+
 void Member::Service::fail(std::string kind, std::string text) {
   failed_ = true;
   out_->trace.push_back({std::move(kind), std::move(text)});
@@ -148,7 +187,9 @@ void Member::Service::fail(std::string kind, std::string text) {
 void Member::Service::take(const GuestReport& event) {
   GuestReport report = event;
   report.error = state().names().in_message(report.error);
+  if (version_in_force(state()) < ApplyVersion::kWitnesses) report.history.clear();
   local_.take(report, wall_time() + state().cluster().passed_ns());
+  if (reports_pauses()) pauses_.take_history(report, now_);
   if (report.epoch.recovery < peers_.recovery_epoch()) local_.end_if_inherited(report, *out_);
 }
 
@@ -162,13 +203,28 @@ void Member::Service::take(const TransferReport& event) {
 
 void Member::Service::take(const GuestPause& event) {
   if (!reports_pauses() || failed_ || leaving_) return;
-  pauses_.take(event, config_.wall_time_origin_ns + state().cluster().passed_ns(), now_);
+  pauses_.take(event, now_);
   promised_ = std::min(promised_, pauses_.next_deadline());
+}
+
+void Member::Service::take(const StorageSilence& event) {
+  if (!reports_pauses() || failed_ || leaving_) return;
+  pauses_.take(event, now_);
+  local_.take(event, state(), *out_);
+}
+
+// Older releases cannot record a wait.
+void Member::Service::hand_over_pause_rules() {
+  PauseRules rules{config_.wall_time_origin_ns + state().cluster().passed_ns()};
+  if (reports_pauses() && version_in_force(state()) >= ApplyVersion::kWitnesses)
+    rules.wait_threshold = state().cluster_dword("GuestWaitThreshold") * kMillisecond;
+  if (std::exchange(pause_rules_, rules) != rules) out_->pause_rules = rules;
 }
 
 void Member::Service::report_pauses() {
   pb::PeerMessage::Report report = pauses_.report(state(), now_);
-  if (report.pauses().empty() || raft_.leader() == kNoNode) return;
+  const bool is_empty = report.pauses().empty() && !report.has_storage_silent_ns();
+  if (is_empty || raft_.leader() == kNoNode) return;
   pb::PeerMessage message = peers_.envelope(raft_.leader());
   *message.mutable_report() = std::move(report);
   send(std::move(message));
@@ -196,6 +252,8 @@ void Member::Service::take(const StorageFailed& event) {
 }
 
 void Member::Service::take(const ProcessDied& event) {
+  const bool has_computer_died = !event.left && !event.computer_is_on;
+  if (has_computer_died && state().cluster_dword("ReportDeadComputers") == 0) return;
   const pb::PeerMessage::Evidence evidence = evidence_of(event);
   receive_evidence(evidence);
   if (event.node != config_.self) spread(evidence);
@@ -213,6 +271,8 @@ void Member::Service::take(const Leaving& event) {
 void Member::Service::receive(const pb::PeerMessage& message) {
   const NodeId from = message.from();
   last_seen_.message_received(from, message.incarnation(), wall_time());
+  if (message.has_heartbeat())
+    last_seen_.pause_announced(from, message.incarnation(), message.heartbeat().unrecorded_ns());
   switch (message.body_case()) {
     case pb::PeerMessage::kRaft:
       for (const auto& entry : message.raft().append().entries()) note_joining(entry);
@@ -221,6 +281,8 @@ void Member::Service::receive(const pb::PeerMessage& message) {
     case pb::PeerMessage::kHeartbeat:
       return receive_heartbeat(message);
     case pb::PeerMessage::kLeaseRequest:
+      if (message.lease_request().has_quorum_gap())
+        quorum_gaps_.reported(from, message.lease_request().quorum_gap());
       return send(leadership_.lease_asked(now_, from, message.incarnation(),
                                           message.lease_request(), log_));
     case pb::PeerMessage::kLeaseGrant:
@@ -271,10 +333,7 @@ void Member::Service::take_request(const pb::Request& request) {
     // Answered already: who asked hears it when it applies the entry, and asks again until then. That
     // may be never, where a disk stalls.
     if (state().reply(request.client(), request.sequence()) != nullptr) return;
-    pb::Command command;
-    *command.mutable_request() = request;
-    leadership_.propose(now_, std::move(command), log_);
-    return;
+    return leadership_.take(now_, request, log_);
   }
   const auto cancel = cancel_to_keep(state(), request, config_.self);
   if (cancel.has_value() && cancel->source == config_.self) keep(*cancel);
@@ -300,6 +359,7 @@ void Member::Service::receive_read_index_reply(NodeId from,
 void Member::Service::receive_evidence(const pb::PeerMessage::Evidence& evidence) {
   if (evidence.node() == config_.self) return;  // it lives
   leadership_.evidence(evidence);
+  counts_votes_until_ = now_ + 2 * state().detection_time();
   last_seen_.exit_reported(evidence.node(), evidence.instance(), wall_time(),
                            state().heartbeat_intervals().longest());
   // One that was asked to stop may be the first of all: nobody is to take its VMs in a hurry.
@@ -417,6 +477,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
   leadership_.applied(now_, *command, applied, entry->index());
   if (applied.cluster_properties) local_.properties_changed(state(), *out_);
+  if (command->has_request() || command->has_raise_level()) hand_over_pause_rules();
   last_seen_.entry_applied(command->wall_time_ns());
   if (reports_pauses()) {
     for (const std::string& vm : applied.ended_outages) {
@@ -444,6 +505,7 @@ void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   processes_.joined(state());
   detector_.know(peers_.others(), now_);
   lease_.applied(replica_.applied());
+  hand_over_pause_rules();
   local_.reconcile_all(state(), lease_, now_, *out_);
   if (reports_pauses()) {
     for (const auto& [name, vm] : state().vms()) pauses_.outages_changed(*vm, now_);

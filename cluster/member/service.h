@@ -24,6 +24,7 @@
 #include "cluster/membership/known_processes.h"
 #include "cluster/membership/last_seen.h"
 #include "cluster/membership/lease.h"
+#include "cluster/membership/quorum_gaps.h"
 #include "cluster/membership/store_history.h"
 #include "cluster/raft/raft.h"
 #include "cluster/state/cluster_state.h"
@@ -51,6 +52,7 @@ class Member::Service {
   const PauseReporter& pauses() const { return pauses_; }
   bool holds_role_lease(Time now) const { return !leaving_ && lease_.in_force(now); }
   bool has_quorum(Time now) const { return raft_.has_quorum(now); }
+  QuorumView quorum(Time now) const;
   bool listens_to(const pb::PeerMessage& message) const;
   // Its last batch is written first: the mark in a superseded store, the state it rejoins with.
   bool failed() const { return failed_ && retiring_ == 0; }
@@ -70,6 +72,7 @@ class Member::Service {
   void take(const Leaving& event);
   void take(const GuestPause& event);
   void take(const StorageProbed& event);
+  void take(const StorageSilence& event);
 
   // Messages.
   void refuse_version(const pb::PeerMessage& message);
@@ -113,6 +116,9 @@ class Member::Service {
   void serve_clients();
   bool reports_pauses() const { return config_.pace == Pace::kQuick && serves(); }
   void report_pauses();
+  void hand_over_pause_rules();
+  void watch_quorum();
+  void ask_for_lease();
   std::int64_t wall_time() const { return config_.wall_time_origin_ns + now_; }
   void hand_over(const pb::Request& request, NodeId to);
   void ask_source(const pb::Request& request);
@@ -136,6 +142,7 @@ class Member::Service {
   PauseReporter pauses_;
   StorageProber prober_{peers_};
   LastSeen last_seen_;
+  QuorumGaps quorum_gaps_{config_.self};
   ClientDesk clients_;
   Leadership leadership_;
   Bulletins bulletins_;
@@ -145,6 +152,8 @@ class Member::Service {
   Effects* out_ = nullptr;  // of the step under way
   raft::Output log_;        // of the step under way
 
+  PauseRules pause_rules_;       // as the hypervisor has them
+  Time counts_votes_until_ = 0;  // The log still counts on a node whose death was just reported.
   NodeId known_leader_ = kNoNode;
   std::set<std::pair<NodeId, std::uint32_t>> killed_;  // (node, instance)
   std::set<NodeId> refused_versions_;  // that this was said of

@@ -33,6 +33,11 @@ class LastSeen {
     if (process == known.newest.id && !known.newest.has_exited) known.newest.seen = now;
   }
 
+  // Follows message_received() for a heartbeat.
+  void pause_announced(NodeId node, Incarnation process, std::int64_t unrecorded_ns) {
+    if (process == nodes_[node].newest.id) nodes_[node].newest.unrecorded_ns = unrecorded_ns;
+  }
+
   // A process that had already missed a heartbeat may have been frozen before its exit.
   void exit_reported(NodeId node, std::uint32_t instance, std::int64_t now,
                      Duration heartbeat_interval) {
@@ -52,6 +57,7 @@ class LastSeen {
       if (known.id != process) continue;
       seen.set_wall_ns(known.seen);
       seen.set_is_exit(known.has_exited);
+      seen.set_unrecorded_ns(known.unrecorded_ns);
     }
     return seen;
   }
@@ -61,6 +67,7 @@ class LastSeen {
     Incarnation id = 0;
     std::int64_t seen = 0;
     bool has_exited = false;
+    std::int64_t unrecorded_ns = 0;
   };
   struct Node {
     Process newest;

@@ -11,10 +11,12 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
+#include "cluster/event/reasons.h"
 #include "cluster/planner/agenda.h"
 #include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
@@ -27,6 +29,7 @@ struct GuestFailure {
   std::string error;
   Duration since = 0;      // policy time
   bool is_urgent = false;  // The guest was lost through no fault of its own, so no delay applies.
+  pb::Reason::Code code = pb::Reason::GUEST_FAILED;
 };
 
 // A cold start that the leader has seen. The state may not record it yet.
@@ -74,8 +77,18 @@ struct Action {
   std::string reason = {};
   pb::MoveType move_type = pb::MOVE_LIVE;
   bool ignores_lock = false;
+  pb::Reason why = {};  // A restart, a move and a group that stays Failed have it, too.
 
-  bool operator==(const Action&) const = default;
+  Action& because(const pb::Reason& cause) {
+    why = cause;
+    reason = stored_text(cause);
+    return *this;
+  }
+  bool operator==(const Action& other) const {
+    return std::tie(kind, group, trigger, target, reason, move_type, ignores_lock) ==
+           std::tie(other.kind, other.group, other.trigger, other.target, other.reason,
+                    other.move_type, other.ignores_lock);
+  }
 };
 
 // A group that cannot get what it wants now.

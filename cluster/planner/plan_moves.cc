@@ -108,7 +108,7 @@ Demand Planner::move_demand(const pb::Vm& group, pb::Trigger trigger, pb::MoveTy
 }
 
 std::optional<Obstacle> Planner::try_move(const Demand& demand, pb::MoveType type,
-                                          const std::function<std::string(NodeId)>& reason) {
+                                          const std::function<Why(NodeId)>& reason) {
   const pb::Vm& group = *demand.group;
   if (!has_level_8() && demand.way == Way::kLiveMigration) {
     if (auto failure = unrecorded_failure(state_, group)) return failure;
@@ -119,9 +119,10 @@ std::optional<Obstacle> Planner::try_move(const Demand& demand, pb::MoveType typ
                 &group,
                 demand.trigger,
                 *target,
-                reason(*target),
+                "",
                 type,
                 demand.ignores_lock || !filter_of(FilterId::kLock).rule.holds_for(demand.trigger)};
+  action.because(reason(*target));
   // The filters have passed, so only the state of the VM can stand in the way.
   if (auto error =
           group.only_group() ? std::nullopt : migration_refused(state_, request_of(action))) {
@@ -137,22 +138,22 @@ std::optional<Obstacle> Planner::try_move(const Demand& demand, pb::MoveType typ
 
 // A resource of the group has reached its RestartThreshold on this node.
 void Planner::leave_after_failure(const pb::Vm& group) {
-  const auto stay = [&](std::string reason) {
+  const auto stay = [&](const Why& reason) {
     ++departures_[group.owner()].moving;
-    act({Action::Kind::kLeaveFailed, &group, pb::TRIGGER_FAILURE, kNoNode, std::move(reason)});
+    act(Action{Action::Kind::kLeaveFailed, &group, pb::TRIGGER_FAILURE}.because(reason));
   };
   const pb::MoveType type = usual_move(state_, group);
   const Demand demand = move_demand(group, pb::TRIGGER_FAILURE, type);
   if (observed_.now < may_fail_over_at(state_, group) && placement().best(demand)) {
-    return stay(failed_over_too_often(state_, group).message);
+    return stay(why(Why::FAILOVER_LIMIT, failed_over_too_often(state_, group).message));
   }
   const std::optional<Obstacle> obstacle = try_move(demand, type, [&](NodeId) {
-    return "a resource failed too often on " + state_.names().node(group.owner()) +
-           " (RestartThreshold)";
+    return why(Why::RESTART_LIMIT, "a resource failed too often on " +
+                                       state_.names().node(group.owner()) + " (RestartThreshold)");
   });
   if (!obstacle) return;
   if (obstacle->retry_at == kNever) {
-    return stay(obstacle->error ? obstacle->error->message : std::string(kNoOtherNode));
+    return stay(obstacle->error ? in_words(obstacle->error->message) : why(Why::NO_OTHER_NODE));
   }
   departures_[group.owner()].will_retry = true;
   wait({&group, pb::TRIGGER_FAILURE, obstacle->rule, obstacle->reason, obstacle->retry_at});
@@ -196,9 +197,8 @@ void Planner::drain(const pb::Vm& group) {
     ++departures.moving;
     return act({Action::Kind::kMoveOffline, &group, pb::TRIGGER_DRAIN, *target});
   }
-  const std::string why = node.name() + std::string(kIsDrained);
   const std::optional<Obstacle> obstacle =
-      try_move(demand, type, [&why](NodeId) { return std::string(why); });
+      try_move(demand, type, [&node](NodeId) { return why_at(Why::NODE_DRAINED, node.name()); });
   if (!obstacle) return;
   const std::string sentence = sentence_of(group, *obstacle);
   if (obstacle->retry_at != kNever) {
@@ -219,7 +219,9 @@ bool Planner::is_forced_off(const pb::Vm& vm, const std::string& cause) {
   const pb::Node& node = *state_.node(vm.owner());
   Demand demand = move_demand(vm, pb::TRIGGER_FAILOVER, pb::MOVE_TURN_OFF);
   if (node.drain().target() != kNoNode) demand.allowed = {node.drain().target()};
-  const auto reason = [&](NodeId) { return node.name() + std::string(kIsDrainedByForce) + cause; };
+  const auto reason = [&](NodeId) {
+    return why_at(Why::NODE_DRAINED_BY_FORCE, node.name(), cause);
+  };
   if (try_move(demand, pb::MOVE_TURN_OFF, reason)) return false;
   plan_.actions.back().trigger = pb::TRIGGER_DRAIN;
   return true;
@@ -269,7 +271,7 @@ bool Planner::reconnect(const pb::Vm& vm) {
   }
   std::optional<Obstacle> obstacle =
       try_move(move_demand(vm, pb::TRIGGER_NETWORK, pb::MOVE_LIVE), pb::MOVE_LIVE,
-               [&lost](NodeId) { return lost->problem + " (protected network)"; });
+               [&lost](NodeId) { return in_words(lost->problem + " (protected network)"); });
   if (!obstacle) return true;
   wait({&vm, pb::TRIGGER_NETWORK, obstacle->rule, lost->problem + ", and " + obstacle->reason,
         obstacle->retry_at});
@@ -295,13 +297,12 @@ bool Planner::fail_back(const pb::Vm& group) {
   }
   const std::optional<Obstacle> obstacle = try_move(demand, type, [&](NodeId node) {
     if (std::ranges::count(demand.homes, node) != 0) {
-      return state_.names().node(node).append(kWasResumed);
+      return why_at(Why::NODE_RESUMED, state_.names().node(node));
     }
     const bool is_preferred = std::ranges::count(demand.settings.preferred, node) != 0;
-    return state_.names()
-        .node(node)
-        .append(is_preferred ? " is its preferred owner" : " is at its preferred site")
-        .append(kByFailbackPolicy);
+    return why(Why::FAILBACK_POLICY,
+               state_.names().node(node) +
+                   (is_preferred ? " is its preferred owner" : " is at its preferred site"));
   });
   if (!obstacle) return true;
   wait({&group, demand.trigger, obstacle->rule, obstacle->reason,
@@ -332,7 +333,8 @@ void Planner::follow_unit(const pb::Vm& group) {
   demand.anchor = leader->owner();
   demand.allowed = {leader->owner()};
   const std::optional<Obstacle> obstacle = try_move(demand, type, [&](NodeId) {
-    return called(*leader) + " is there (SameNodeRules: " + demand.settings.together.front() + ")";
+    return in_words(called(*leader) +
+                    " is there (SameNodeRules: " + demand.settings.together.front() + ")");
   });
   if (obstacle)
     wait({&group, demand.trigger, obstacle->rule, obstacle->reason, obstacle->retry_at});
@@ -358,8 +360,9 @@ void Planner::balance() {
     }
     std::ranges::stable_sort(vms, {}, [](const auto& one) { return one.first; });
     const auto reason = [overloaded = node.get(), used](NodeId) {
-      return overloaded->name() + " uses " + std::to_string(load_percent(*overloaded, used)) +
-             " % of its memory (AutoBalancerLevel)";
+      return in_words(overloaded->name() + " uses " +
+                      std::to_string(load_percent(*overloaded, used)) +
+                      " % of its memory (AutoBalancerLevel)");
     };
     for (const auto& [priority, vm] : vms) {
       Demand demand = move_demand(*vm, pb::TRIGGER_BALANCER, pb::MOVE_LIVE);

@@ -217,7 +217,7 @@ void Planner::find_no_node(const Demand& demand) {
     if (recovery.keeps_trying && placement().best(in_place) == group.owner()) {
       return assign(in_place, group.owner(), false);
     }
-    return act({Kind::kLeaveFailed, &group, demand.trigger, kNoNode, std::string(kNoOtherNode)});
+    return act(Action{Kind::kLeaveFailed, &group, demand.trigger}.because(why(Why::NO_OTHER_NODE)));
   }
   if (has_owner && is_off(group) && !group.only_group()) {
     return act({Kind::kStart, &group, demand.trigger});
@@ -245,8 +245,8 @@ bool Planner::leave_owner_without_storage(const pb::Vm& vm) {
   const std::optional<NodeId> target = placement().best(demand);
   if (!target) return false;
   placement().assign(demand, *target);
-  act({Kind::kRestart, &vm, pb::TRIGGER_FAILOVER, *target,
-       state_.names().node(vm.owner()) + std::string(kLacksStorage)});
+  act(Action{Kind::kRestart, &vm, pb::TRIGGER_FAILOVER, *target}.because(
+      why_at(Why::NODE_LACKS_STORAGE, state_.names().node(vm.owner()))));
   return true;
 }
 
@@ -271,11 +271,13 @@ void Planner::recover_guest(const pb::Vm& vm, const GuestFailure& failure) {
     target = placement().best(demand);
     if (!target && preempt_for(demand)) return;
   }
+  const Why reason = why(failure.code, failure.error);
   if (!target && !recovery.restarts && !recovery.keeps_trying) {
-    return act({Kind::kLeaveFailed, &vm, pb::TRIGGER_FAILURE, vm.owner(), failure.error});
+    return act(Action{Kind::kLeaveFailed, &vm, pb::TRIGGER_FAILURE, vm.owner()}.because(reason));
   }
   placement().assign(demand, target.value_or(vm.owner()));
-  act({Kind::kRestart, &vm, pb::TRIGGER_FAILURE, target.value_or(vm.owner()), failure.error});
+  act(Action{Kind::kRestart, &vm, pb::TRIGGER_FAILURE, target.value_or(vm.owner())}.because(
+      reason));
 }
 
 }  // namespace failsim::planner

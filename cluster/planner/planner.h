@@ -67,7 +67,7 @@ class Planner {
   bool has_slot(NodeId node);
   // Plans the move and returns nothing, or returns what prevents it.
   std::optional<Obstacle> try_move(const Demand& demand, pb::MoveType type,
-                                   const std::function<std::string(NodeId)>& reason);
+                                   const std::function<Why(NodeId)>& reason);
   Demand move_demand(const pb::Vm& group, pb::Trigger trigger, pb::MoveType type);
   void leave_after_failure(const pb::Vm& group);
   void count_arrivals(NodeId node);

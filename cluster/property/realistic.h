@@ -24,6 +24,13 @@ struct RealisticSetting {
 inline constexpr RealisticSetting kRealisticSettings[] = {
     {"RebootTime", 180'000, 10'000, "A computer restarts at once.",
      "A returning computer answers ping, then WinRM. Then its node is Joining, and then Up."},
+    {"ReportDeadComputers", 0, 0,
+     "The cluster learns at once that a computer has crashed or lost power, unless the fault has "
+     "`evidence=silent`.",
+     "Nobody reports it. The cluster misses the node's heartbeats and waits for its lease, which "
+     "takes 4 min 20 s with the defaults of Windows Server 2022."},
+    {"DefaultBootTime", 10'000, 2000, "A VM without a `BootTime` boots at once.",
+     "A boot takes time, and so does every failover."},
     {"RestartAlwaysWaits", 0, 0,
      "`Restart-Computer`, `Stop-Computer` and `Start-ClusterNode` wait until the node is Up or "
      "Down.",
@@ -48,6 +55,13 @@ inline constexpr RealisticSetting kRealisticSettings[] = {
     {"PauseIsolatedVms", 1, 1, "The VMs of an isolated node keep running.",
      "A VM on a Cluster Shared Volume is PausedCritical until its node returns. A VM on an SMB "
      "share keeps running."},
+    {"PauseVmsWithoutStorage", 1, 1,
+     "A VM whose storage does not answer stays Running, although it has an outage.",
+     "A clustered VM is PausedCritical until storage answers its node again."},
+    {"HardwareNeedsHost", 1, 1,
+     "Apart from disks and checkpoints, a VM's hardware can be changed until the cluster has "
+     "noticed that its host is dead.",
+     "Every change is refused unless the host acknowledges it."},
     {"EndVmsWithoutQuorum", 1, 1,
      "A node without quorum freezes its VMs when its lease expires, and they continue later.",
      "The node ends its VMs, and they boot when quorum returns."},

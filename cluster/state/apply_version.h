@@ -61,7 +61,9 @@ enum class ApplyVersion : std::uint32_t {
   // records a later restart of its lost guest. A VM records that its memory failed verification.
   // A move can fail because its target lacks storage, even after a live migration has completed.
   // The progress of a migration is the share of its memory that has arrived. A provider's start
-  // delay counts from its latest boot.
+  // delay counts from its latest boot. Waits are outages, which the journal corrects. Events have
+  // reason codes and causes. Silent storage and losses of quorum are recorded, and some requests
+  // need their host's acknowledgement.
   kWitnesses = 13,
 };
 inline constexpr ApplyVersion kNewestVersion = ApplyVersion::kWitnesses;

@@ -161,6 +161,8 @@ void Check::filter(const planner::Refusal& refusal) {
     case kSourceMigrates:
     case kTargetMigrates:
       return report("migration limits", CheckReturn::kNotSupported);
+    case kStorageAnswers:
+      return report(planner::filter_of(refusal.filter).label, CheckReturn::kFailed);
     case kMemory:
       if (target_.id() != vm_.owner()) report_once("memory");
       return;
@@ -220,6 +222,8 @@ std::optional<Error> new_obstacle(const ClusterState& state, const pb::Migration
     using enum planner::FilterId;
     // The memory is reserved, and the loss of the target has an error of its own.
     if (refusal.filter == kMemory || refusal.filter == kNodeUp) continue;
+    // The leader probes the target's storage itself, and gives it time (leader/target_storage.h).
+    if (refusal.filter == kStorageAnswers) continue;
     // A paused node can run the VM, so a blackout that has begun is not wasted.
     const bool is_moving = job.phase() == static_cast<std::uint32_t>(MigrationState::kMove);
     if (refusal.filter != kNotPaused || !is_moving) return std::move(refusal.error);
@@ -229,10 +233,10 @@ std::optional<Error> new_obstacle(const ClusterState& state, const pb::Migration
 
 Error target_lacks_storage(const ClusterState& state, const pb::Vm& vm, NodeId target) {
   const std::string outcome = vm.owner() == target ? "loses its memory and restarts on another node"
-                                                   : "stays on " + state.names().node(vm.owner());
+                                                   : "does not move there";
   return {Code::kOperationAborted,
-          "The target " + state.names().node(target) + std::string(kLacksStorage) + ", so VM '" +
-              vm.name() + "' " + outcome + ".",
+          "The target " + state.names().node(target) +
+              " cannot reach the Cluster Shared Volume, so VM '" + vm.name() + "' " + outcome + ".",
           "Restore that node's access to the volume, or choose another node."};
 }
 

@@ -102,11 +102,11 @@ std::uint32_t slots_taken(const ClusterState& state, NodeId node) {
   return Slots(state).taken(node);
 }
 
-std::string why_it_waits(const ClusterState& state, const pb::Task& task) {
-  if (const std::string_view why = not_yet(state, task); !why.empty()) {
-    return "The migration of VM '" + task.job().vm() + "' to " +
-           state.names().node(task.job().target()) + " waits: " + std::string(why) + ".";
-  }
+Why why_it_waits(const ClusterState& state, const pb::Task& task) {
+  const std::string waits = "The migration of VM '" + task.job().vm() + "' to " +
+                            state.names().node(task.job().target()) + " waits: ";
+  if (const std::string_view cause = not_yet(state, task); !cause.empty())
+    return in_words(waits + std::string(cause) + ".");
   const Slots slots(state);
   const Route route = route_of(state, task);
   std::string why;
@@ -117,9 +117,7 @@ std::string why_it_waits(const ClusterState& state, const pb::Task& task) {
            (slots.most() == 1 ? " migration" : " migrations");
   }
   if (why.empty()) why = "the slots are kept for a migration that waits longer";
-  return "The migration of VM '" + task.job().vm() + "' to " +
-         state.names().node(task.job().target()) + " waits: " + why +
-         " (MaximumParallelMigrations).";
+  return failsim::why(Why::MIGRATION_LIMIT, waits + why);
 }
 
 void begin_waiting_migrations(const ClusterState& state, ApplyVersion version, Mistakes mistakes,

@@ -13,6 +13,7 @@
 
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
+#include "cluster/event/reasons.h"
 #include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
@@ -27,7 +28,7 @@ std::uint32_t slots_taken(const ClusterState& state, NodeId node);
 bool would_wait(const ClusterState& state, NodeId source, NodeId target);
 
 // Why the waiting job `task` cannot begin now, for people: one sentence.
-std::string why_it_waits(const ClusterState& state, const pb::Task& task);
+Why why_it_waits(const ClusterState& state, const pb::Task& task);
 
 // Calls `begin` for each waiting job whose turn has come. `begin` changes `state`, and returns
 // false if it has ended the job instead. Called whenever slots may have become free.

@@ -1,10 +1,15 @@
 #include "cluster/state/outages.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <iterator>
 #include <span>
 #include <utility>
 
+#include "cluster/event/event_record.h"
+#include "cluster/state/functional_level.h"
 #include "cluster/state/unclustered.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
@@ -25,24 +30,92 @@ bool has_lost_pages(const ClusterState& state, const pb::Vm& vm) {
   return image != nullptr && image->job().restarted_elsewhere();
 }
 
+// A node applies an entry a little later than the leader proposed it.
+constexpr Duration kOrderDelay = 50 * kMillisecond;
+
+bool counts_witnesses(const ClusterState& state) {
+  return version_in_force(state) >= ApplyVersion::kWitnesses;
+}
+
+// The first step of such an operation ends when the guest has stopped.
+bool awaits_stop(const ClusterState& state, const pb::Vm& vm) {
+  return vm.has_operation() && vm.operation().step() == 0 &&
+         plan_under_way(vm).from == VmState::kRunning && !is_starting(vm) &&
+         counts_witnesses(state);
+}
+
+std::optional<pb::Outage::Cause> interruption_in_rows(const ClusterState& state, const pb::Vm& vm) {
+  if (vm.stopped_with_host() &&
+      start_action_of(vm, hardware_row(state, vm.name())) != pb::AT_START_NOTHING) {
+    return pb::Outage::RESTART;
+  }
+  const bool is_pending = vm.has_operation() || vm.waits_for_room();
+  const bool is_preempted = is_pending && vm.is_preempted();
+  const bool is_moved = is_pending && (vm.moves_to() != kNoNode || vm.stopped_for_drain());
+  const bool has_failed = vm.left_failed() || vm.asked_to_fail();
+  if (!should_run(vm) && !is_starting(vm) && !is_preempted && !is_moved && !has_failed &&
+      !awaits_stop(state, vm)) {
+    return std::nullopt;
+  }
+  const bool has_survived = is_pinned(state, vm) && shown_state(state, vm) != VmState::kInvalid;
+  if (!owner_lives(state, vm) && !has_survived) return pb::Outage::HOST_LOST;
+  if (is_preempted) return pb::Outage::PREEMPTION;
+  if (is_moved) return pb::Outage::OFFLINE_MOVE;
+  if (has_failed || vm.is_hung()) return pb::Outage::GUEST_FAILURE;
+  if (is_starting(vm) || vm.waits_for_room()) return pb::Outage::RESTART;
+  if (is_held_still(state, vm)) return pb::Outage::STORAGE;
+  if (awaits_stop(state, vm) && lost_volume(state, vm) != nullptr) return pb::Outage::STORAGE;
+  if (is_in_blackout(state, vm) || has_lost_pages(state, vm)) return pb::Outage::LIVE_MIGRATION;
+  return std::nullopt;
+}
+
+const pb::Outage* unended_pause(const pb::GuestPauses& measured) {
+  const auto& pauses = measured.pauses();
+  return !pauses.empty() && pauses.rbegin()->end_ns() == 0 ? &*pauses.rbegin() : nullptr;
+}
+
+// The guest did not fail by itself if its node ended it during a pause.
+void correct_cause(pb::Outage& outage, const pb::Outage& unended) {
+  const bool was_cut_off = unended.cause() == pb::Outage::LEASE_EXPIRED ||
+                           unended.cause() == pb::Outage::STORAGE ||
+                           unended.cause() == pb::Outage::HOST_FROZEN;
+  if (!was_cut_off || outage.cause() != pb::Outage::GUEST_FAILURE) return;
+  outage.set_cause(unended.cause());
+  outage.set_is_wait(unended.is_wait());
+}
+
+// A guest stopped for good within one interval after its last write. Returns true if the guest was
+// still writing when the outage ended, so that its measured pauses take the outage's place. A guest
+// is of no use while it shuts down, which takes `shutdown`.
+bool correct_by_last_write(const ClusterState& state, pb::Outage& outage,
+                           const pb::GuestPauses& journal, Duration shutdown) {
+  const std::int64_t last_write = journal.last_write_ns();
+  if (last_write >= outage.end_ns()) return outage.is_estimate() && !outage.restarted();
+  const bool is_too_late =
+      outage.start_ns() > with_all_advances(state, last_write + 2 * journal.write_interval_ns());
+  if (is_too_late || (outage.is_estimate() && outage.start_ns() < last_write))
+    outage.set_start_ns(std::max(last_write, std::min(outage.not_before_ns(), outage.start_ns())));
+  if (outage.start_ns() < last_write - shutdown - kOrderDelay)
+    outage.set_start_ns(last_write - shutdown);
+  outage.set_is_estimate(outage.spans_other_guest());
+  outage.set_is_measured(true);
+  return false;
+}
+
 // Corrects one estimate. Returns true if the measured pauses take its place.
 bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
-  const auto& pauses = measured.pauses();
-  const pb::Outage* unended =
-      !pauses.empty() && pauses.rbegin()->end_ns() == 0 ? &*pauses.rbegin() : nullptr;
+  const pb::Outage* unended = unended_pause(measured);
   if (estimate.resumed_in_place()) {
     return estimate.end_ns() <= measured.complete_until_ns() &&
            (unended == nullptr || unended->start_ns() > estimate.end_ns());
   }
   if (unended != nullptr) {
     estimate.set_start_ns(std::min(unended->start_ns(), estimate.end_ns()));
-    estimate.set_is_estimate(false);
-    // The guest did not fail by itself: its node ended it during this pause.
-    const bool was_cut_off = unended->cause() == pb::Outage::LEASE_EXPIRED ||
-                             unended->cause() == pb::Outage::STORAGE ||
-                             unended->cause() == pb::Outage::HOST_FROZEN;
-    if (was_cut_off && estimate.cause() == pb::Outage::GUEST_FAILURE) {
+    estimate.set_is_estimate(estimate.spans_other_guest());
+    correct_cause(estimate, *unended);
+    if (estimate.is_wait()) {
       estimate.set_cause(unended->cause());
+      estimate.set_is_wait(unended->is_wait());
     }
   }
   return false;
@@ -68,6 +141,185 @@ bool has_same_times(const pb::Outage& one, const pb::Outage& other) {
          one.is_estimate() == other.is_estimate();
 }
 
+// A wait for pages begins when a blackout ends, and the next guest may pause as soon as it has
+// taken over. Keeps such a pair apart, and returns false for any other.
+bool separate(const pb::Outage& earlier, pb::Outage& later) {
+  const bool is_page_wait =
+      earlier.cause() == pb::Outage::LIVE_MIGRATION && later.cause() == pb::Outage::PAGE_WAIT;
+  const bool is_of_next_guest = later.is_measured() && later.resumed_in_place() &&
+                                (earlier.is_estimate() || earlier.restarted()) &&
+                                !is_same_guest(earlier.guest(), later.guest());
+  const bool is_pair = (is_page_wait || is_of_next_guest) && later.end_ns() > earlier.end_ns();
+  if (is_pair) later.set_start_ns(std::max(later.start_ns(), earlier.end_ns() + 1));
+  return is_pair;
+}
+
+// The cluster itself holds a guest that hangs or has lost its volume, and dates that by its
+// entries.
+bool is_held_by_cluster(const pb::Outage& outage) {
+  return outage.resumed_in_place() &&
+         (outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::GUEST_FAILURE);
+}
+
+// A node that applies the beginning and the end of such an outage together never stops the guest.
+bool was_never_held(const pb::Outage& outage, const pb::GuestPauses& measured) {
+  return outage.end_ns() <= measured.complete_until_ns() &&
+         std::ranges::none_of(measured.pauses(), [&outage](const pb::Outage& pause) {
+           return pause.cause() == outage.cause() && pause.start_ns() <= outage.end_ns() &&
+                  (pause.end_ns() == 0 || pause.end_ns() >= outage.start_ns());
+         });
+}
+
+// Returns true if such an outage stands for the pause. If the node has performed the entries much
+// later, the outage takes the times of the pause.
+bool is_dated_by_entries(Outages& outages, const pb::Outage& pause) {
+  const auto held = std::ranges::find_if(outages, [&pause](const pb::Outage& outage) {
+    return outage.cause() == pause.cause() && is_same_guest(outage.guest(), pause.guest()) &&
+           is_held_by_cluster(outage) && outages_overlap(outage, pause);
+  });
+  if (held == outages.end()) return false;
+  const bool is_close = std::abs(pause.start_ns() - held->start_ns()) <= kOrderDelay &&
+                        std::abs(pause.end_ns() - held->end_ns()) <= kOrderDelay;
+  if (held->is_measured()) return is_close;
+  held->set_is_measured(true);
+  if (is_close) return true;
+  held->set_start_ns(pause.start_ns());
+  held->set_end_ns(pause.end_ns());
+  pb::Outage corrected = std::move(*held);
+  outages.erase(held);
+  insert_outage(outages, std::move(corrected));
+  return true;
+}
+
+pb::GuestPauses redated(const ClusterState& state, pb::GuestPauses measured) {
+  measured.set_last_write_ns(with_all_advances(state, measured.last_write_ns()));
+  for (pb::Outage& pause : *measured.mutable_pauses()) {
+    pause.set_start_ns(with_all_advances(state, pause.start_ns()));
+    pause.set_end_ns(with_all_advances(state, pause.end_ns()));
+  }
+  return measured;
+}
+
+// Puts a VM's outages and the measurements of one of its guests together.
+class Correction {
+ public:
+  Correction(const ClusterState& state, const pb::Vm& vm, const pb::GuestPauses& measured)
+      : state_(state), vm_(vm), measured_(measured), is_exact_(counts_witnesses(state)) {}
+
+  Outages outages() && {
+    for (const pb::Outage& outage : vm_.outages()) {
+      if (outage.end_ns() != 0) keep_or_replace(outage);
+    }
+    for (const pb::Outage& pause : measured_.pauses()) add(pause);
+    if (is_exact_) add_open_wait();
+    return std::move(outages_);
+  }
+
+ private:
+  void keep_or_replace(pb::Outage outage) {
+    if (!is_same_guest(outage.guest(), measured_.guest()))
+      return outages_.push_back(std::move(outage));
+    const pb::Outage* unended = unended_pause(measured_);
+    const bool was_lost =
+        (!outage.resumed_in_place() || outage.cause() == pb::Outage::OFFLINE_MOVE) &&
+        (outage.is_estimate() ||
+         (!outage.is_measured() && outage.cause() != pb::Outage::LIVE_MIGRATION));
+    bool is_replaced = false;
+    if (was_lost && measured_.last_write_ns() != 0 && unended == nullptr) {
+      is_replaced = correct_by_last_write(state_, outage, measured_, shutdown_in(outage));
+    } else if (outage.is_estimate()) {
+      is_replaced = correct_estimate(outage, measured_);
+    } else if (!is_exact_) {
+      return outages_.push_back(std::move(outage));
+    } else if (is_unconfirmed(outage)) {
+      is_replaced = was_never_held(outage, measured_);
+    } else if (unended != nullptr && outage.restarted()) {
+      correct_cause(outage, *unended);
+      // The node has performed the order that began the outage late, or never.
+      if (was_lost && unended->start_ns() > outage.start_ns() + shutdown_in(outage) + kOrderDelay)
+        outage.set_start_ns(std::min(unended->start_ns(), outage.end_ns()));
+    }
+    if (is_replaced) return replaced_.push_back(std::move(outage));
+    insert_outage(outages_, std::move(outage));
+  }
+
+  Duration shutdown_in(const pb::Outage& outage) const {
+    return outage.cause() == pb::Outage::HOST_LOST ? 0 : shutdown_time_of(state_, vm_);
+  }
+
+  pb::Outage as_outage(pb::Outage pause, std::int64_t end) const {
+    *pause.mutable_guest() = measured_.guest();
+    pause.set_job(migration_between(state_, vm_, pause.start_ns(), end));
+    if (is_exact_) pause.set_is_measured(true);
+    return pause;
+  }
+
+  void add(pb::Outage pause) {
+    *pause.mutable_guest() = measured_.guest();
+    if (pause.end_ns() == 0) pause.set_end_ns(end_by_blackout(outages_, pause));
+    if (is_exact_) limit_to_service(pause);
+    if (pause.end_ns() == 0 ||
+        (is_exact_ && (is_gone(pause) || is_dated_by_entries(outages_, pause))))
+      return;
+    pb::Outage outage = as_outage(pause, pause.end_ns());
+    outage.set_resumed_in_place(true);
+    for (const pb::Outage& estimate : replaced_) {
+      if (estimate.job() != 0 && outages_overlap(estimate, outage)) outage.set_job(estimate.job());
+    }
+    insert_outage(outages_, std::move(outage));
+  }
+
+  // A pause means nothing once another guest has taken over, or while the VM is not in service. It
+  // is left without an end if nothing remains of it.
+  void limit_to_service(pb::Outage& pause) const {
+    const auto loss = std::ranges::find_if(outages_, [&pause](const pb::Outage& outage) {
+      return is_same_guest(outage.guest(), pause.guest()) && !outage.resumed_in_place();
+    });
+    const std::int64_t stopped = vm_.out_of_service_ns();
+    const bool was_stopped_next =
+        pause.start_ns() < stopped &&
+        (vm_.in_service_ns() > stopped || vm_.in_service_ns() <= pause.start_ns());
+    const bool is_after_stop = pause.start_ns() >= stopped;
+    if (loss != outages_.end()) {
+      if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
+    } else if (pause.end_ns() == 0 && pause.cause() == pb::Outage::GUEST_FAILURE &&
+               was_stopped_next) {
+      pause.set_end_ns(stopped);
+    } else if (is_after_stop && pause.start_ns() < vm_.in_service_ns()) {
+      pause.set_start_ns(vm_.in_service_ns());
+      if (!is_same_guest(pause.guest(), guest_id_of(vm_))) pause.clear_end_ns();
+    } else if (is_after_stop && !is_in_service(state_, vm_) && open_outage(vm_) == nullptr) {
+      pause.clear_end_ns();
+    }
+    if (pause.end_ns() < pause.start_ns()) pause.clear_end_ns();
+  }
+
+  // A journal can be older than the outages that the VM keeps, and older than the VM itself.
+  bool is_gone(const pb::Outage& pause) const {
+    return pause.end_ns() < vm_.created_wall_ns() ||
+           (vm_.outages_size() >= kOutagesKept && pause.end_ns() < vm_.outages(0).start_ns());
+  }
+
+  void add_open_wait() {
+    const pb::Outage* pause = unended_pause(measured_);
+    if (pause == nullptr || !pause->is_wait() || !is_in_service(state_, vm_) ||
+        !is_same_guest(measured_.guest(), guest_id_of(vm_))) {
+      return;
+    }
+    pb::Outage wait = as_outage(*pause, kNever);
+    if (!outages_.empty())
+      wait.set_start_ns(std::max(wait.start_ns(), outages_.back().end_ns() + 1));
+    outages_.push_back(std::move(wait));
+  }
+
+  const ClusterState& state_;
+  const pb::Vm& vm_;
+  const pb::GuestPauses& measured_;
+  const bool is_exact_;
+  Outages outages_;
+  Outages replaced_;
+};
+
 }  // namespace
 
 pb::GuestId guest_id_of(const pb::Vm& vm) {
@@ -83,32 +335,51 @@ bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other) {
          one.boot_id() == other.boot_id();
 }
 
+bool is_in_service(const ClusterState& state, const pb::Vm& vm) {
+  const bool runs = state_of(vm) == VmState::kRunning && vm.want() == pb::GUEST_RUNNING;
+  return runs || awaits_stop(state, vm);
+}
+
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm) {
-  if (vm.stopped_with_host() &&
-      start_action_of(vm, hardware_row(state, vm.name())) != pb::AT_START_NOTHING) {
-    return pb::Outage::RESTART;
-  }
-  const bool is_pending = vm.has_operation() || vm.waits_for_room();
-  const bool is_preempted = is_pending && vm.is_preempted();
-  const bool is_moved = is_pending && (vm.moves_to() != kNoNode || vm.stopped_for_drain());
-  const bool has_failed = vm.left_failed() || vm.asked_to_fail();
-  if (!should_run(vm) && !is_starting(vm) && !is_preempted && !is_moved && !has_failed) {
-    return std::nullopt;
-  }
-  const bool has_survived = is_pinned(state, vm) && shown_state(state, vm) != VmState::kInvalid;
-  if (!owner_lives(state, vm) && !has_survived) return pb::Outage::HOST_LOST;
-  if (is_preempted) return pb::Outage::PREEMPTION;
-  if (is_moved) return pb::Outage::OFFLINE_MOVE;
-  if (has_failed || vm.is_hung()) return pb::Outage::GUEST_FAILURE;
-  if (is_starting(vm) || vm.waits_for_room()) return pb::Outage::RESTART;
-  if (is_held_still(state, vm)) return pb::Outage::STORAGE;
-  if (is_in_blackout(state, vm) || has_lost_pages(state, vm)) return pb::Outage::LIVE_MIGRATION;
-  return std::nullopt;
+  if (const auto cause = interruption_in_rows(state, vm)) return cause;
+  const pb::Outage* wait = open_wait(vm);
+  if (wait == nullptr || !is_in_service(state, vm)) return std::nullopt;
+  return wait->cause();
 }
 
 const pb::Outage* open_outage(const pb::Vm& vm) {
   if (vm.outages().empty() || vm.outages().rbegin()->end_ns() != 0) return nullptr;
   return &*vm.outages().rbegin();
+}
+
+const pb::Outage* open_wait(const pb::Vm& vm) {
+  const pb::Outage* open = open_outage(vm);
+  return open != nullptr && open->is_wait() && is_same_guest(open->guest(), guest_id_of(vm))
+             ? open
+             : nullptr;
+}
+
+std::int64_t with_all_advances(const ClusterState& state, std::int64_t time) {
+  if (time == 0 || state.cluster().passed_ns() == 0 || !counts_witnesses(state)) return time;
+  auto event = state.events().end();
+  while (event != state.events().begin() && std::prev(event)->second->wall_time_ns() > time)
+    --event;
+  for (; event != state.events().end(); ++event) {
+    if (!is_event(event->second->kind(), "time-advanced")) continue;
+    const Duration skipped =
+        static_cast<Duration>(event_field(*event->second, "by_ms").number()) * kMillisecond;
+    const std::int64_t end = event->second->wall_time_ns();
+    if (end - skipped < time && time < end) time += skipped;
+  }
+  return time;
+}
+
+bool is_unconfirmed(const pb::Outage& outage) {
+  return outage.is_estimate() || (is_held_by_cluster(outage) && !outage.is_measured());
+}
+
+bool is_downtime_of_job(const pb::Outage& outage) {
+  return outage.cause() != pb::Outage::PAGE_WAIT || outage.restarted();
 }
 
 Duration length_of(const pb::Outage& outage, std::int64_t now) {
@@ -138,7 +409,7 @@ TaskId migration_between(const ClusterState& state, const pb::Vm& vm, std::int64
 void insert_outage(Outages& outages, pb::Outage added) {
   Outages apart;
   for (pb::Outage& known : outages) {
-    if (!outages_overlap(known, added)) {
+    if (!outages_overlap(known, added) || separate(known, added) || separate(added, known)) {
       apart.push_back(std::move(known));
       continue;
     }
@@ -148,9 +419,12 @@ void insert_outage(Outages& outages, pb::Outage added) {
     both.set_start_ns(first.start_ns());
     both.set_cause(first.cause());
     both.set_volume(first.volume());
+    both.set_is_wait(first.is_wait());
+    both.set_is_measured(known.is_measured() || added.is_measured());
     // An estimated end stays an estimate, so that a later measurement of the guest can replace it.
     both.set_is_estimate(first.is_estimate() || (both.is_estimate() && both.resumed_in_place() &&
                                                  is_same_guest(both.guest(), first.guest())));
+    if (both.spans_other_guest()) both.set_is_estimate(true);
     both.set_restarted(known.restarted() || added.restarted());
     both.set_job(known.job() != 0 ? known.job() : added.job());
     added = std::move(both);
@@ -162,31 +436,20 @@ void insert_outage(Outages& outages, pb::Outage added) {
 
 std::optional<Outages> with_pauses(const ClusterState& state, const pb::GuestPauses& measured) {
   const pb::Vm* vm = state.vm(measured.vm());
-  if (vm == nullptr || open_outage(*vm) != nullptr) return std::nullopt;
-  Outages outages;
-  Outages replaced;
-  for (pb::Outage outage : vm->outages()) {
-    if (!outage.is_estimate() || !is_same_guest(outage.guest(), measured.guest())) {
-      outages.push_back(std::move(outage));
-    } else if (correct_estimate(outage, measured)) {
-      replaced.push_back(std::move(outage));
-    } else {
-      insert_outage(outages, std::move(outage));
-    }
-  }
-  for (pb::Outage pause : measured.pauses()) {
-    *pause.mutable_guest() = measured.guest();
-    if (pause.end_ns() == 0) pause.set_end_ns(end_by_blackout(outages, pause));
-    if (pause.end_ns() == 0) continue;
-    pause.set_resumed_in_place(true);
-    pause.set_job(migration_between(state, *vm, pause.start_ns(), pause.end_ns()));
-    for (const pb::Outage& estimate : replaced) {
-      if (estimate.job() != 0 && outages_overlap(estimate, pause)) pause.set_job(estimate.job());
-    }
-    insert_outage(outages, std::move(pause));
-  }
+  if (vm == nullptr) return std::nullopt;
+  // An open wait is only an earlier report of the same hypervisor, which this one replaces.
+  const bool replaces_wait = open_wait(*vm) != nullptr && !measured.pauses().empty() &&
+                             is_same_guest(measured.guest(), guest_id_of(*vm)) &&
+                             !interruption_in_rows(state, *vm);
+  if (open_outage(*vm) != nullptr && !replaces_wait) return std::nullopt;
+  Outages outages = Correction(state, *vm, redated(state, measured)).outages();
   const auto kept = std::span(outages).last(std::min<std::size_t>(outages.size(), kOutagesKept));
-  if (std::ranges::equal(kept, vm->outages(), has_same_times)) return std::nullopt;
+  const auto is_same = [&state](const pb::Outage& one, const pb::Outage& other) {
+    return has_same_times(one, other) &&
+           ((one.cause() == other.cause() && is_unconfirmed(one) == is_unconfirmed(other)) ||
+            !counts_witnesses(state));
+  };
+  if (std::ranges::equal(kept, vm->outages(), is_same)) return std::nullopt;
   return outages;
 }
 

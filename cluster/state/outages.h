@@ -1,10 +1,11 @@
 // Outages are the intervals in which a VM should have run and did not. Every figure of downtime
 // comes from them.
 //
-// They have two sources. The replicated state shows most of them (interruption_of), but often not
+// They have three sources. The replicated state shows most of them (interruption_of), but often not
 // when the guest really stopped: an unreachable node may be dead, or may still run its guests. Such
-// an outage is an estimate. The hypervisors measure the pauses of their guests, and these
-// measurements replace the estimates and add what the state never showed (with_pauses).
+// an outage is an estimate. The hypervisors measure the pauses of their guests, and the journal of
+// a VM says when a lost guest wrote last. These two replace the estimates, and add what the state
+// never showed (with_pauses). No view corrects an outage by itself.
 //
 // A VM's outages are sorted and do not overlap. Only the last one can be open.
 #pragma once
@@ -23,16 +24,29 @@ using Outages = std::vector<pb::Outage>;
 inline constexpr int kOutagesKept = 16;  // for each VM
 inline constexpr std::string_view kOutageCauseNames[pb::Outage::Cause_ARRAYSIZE] = {
     "Host Lost",  "Host Frozen",   "Lease Expired", "Live Migration", "Offline Move",
-    "Preemption", "Guest Failure", "Restart",       "Storage"};
+    "Preemption", "Guest Failure", "Restart",       "Storage",        "Page Wait"};
 
 pb::GuestId guest_id_of(const pb::Vm& vm);
 bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other);
 
+// Returns true if the VM is meant to run and has finished its start. A request to stop it changes
+// that only when the guest has obeyed.
+bool is_in_service(const ClusterState& state, const pb::Vm& vm);
 // Returns why the VM does not run. Returns nothing if it runs, or if an operator has stopped it.
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm);
 
 // Returns null unless the VM is in an outage now.
 const pb::Outage* open_outage(const pb::Vm& vm);
+// Returns null unless the VM's guest is waiting for its disk or for pages, as its node has
+// reported.
+const pb::Outage* open_wait(const pb::Vm& vm);
+// A node that has not applied a `time advance` yet measures times which the cluster has skipped.
+// Returns such a time with that advance, and any other time as it is.
+std::int64_t with_all_advances(const ClusterState& state, std::int64_t time);
+// Returns true if the node of a guest that still runs has to confirm or correct the outage.
+bool is_unconfirmed(const pb::Outage& outage);
+// Returns false for a wait for pages that the guest survived. A migration reports that as a stall.
+bool is_downtime_of_job(const pb::Outage& outage);
 // An open outage is counted until `now`.
 Duration length_of(const pb::Outage& outage, std::int64_t now);
 // Returns the length of all outages since the VM was created.

@@ -5,6 +5,7 @@
 #include "cluster/base/units.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/storage_silence.h"
 
 namespace failsim::planner {
 namespace {
@@ -166,6 +167,12 @@ Error file_is_unreadable(const Demand& demand, const Host&) {
           "'failsim volume show " + quoted_name(file.volume) + "' shows the cause."};
 }
 
+// If storage answers no node, a VM may as well wait for it on any of them.
+bool has_answering_storage(const Demand& demand, const Host& host) {
+  if (!is_storage_silent(*host.node) || demand.way == Way::kOwnership) return true;
+  return demand.way == Way::kStart && is_storage_silent_everywhere(*demand.state);
+}
+
 bool may_be_tried(const Demand& demand, const Host& host) {
   return demand.group == nullptr ||
          next_attempt(*demand.group, demand.trigger, *host.node).at <= demand.now;
@@ -302,6 +309,15 @@ constexpr Filter kFilters[] = {
      file_is_unreadable,
      "a volume of the VM is Unavailable",
      "one of its volumes is Unavailable"},
+    {FilterId::kStorageAnswers,
+     {"storage answers",
+      "A VM does not move to a node which reports that storage does not answer. It starts there "
+      "only if every node reports that."},
+     "storage",
+     has_answering_storage,
+     [](const Demand&, const Host& host) { return storage_is_silent(*host.node); },
+     "the Cluster Shared Volumes do not answer it",
+     "the Cluster Shared Volumes answer no eligible node"},
     {FilterId::kAttempts,
      {"retry limit",
       "A node is skipped while earlier attempts there rule it out (see Retries).",

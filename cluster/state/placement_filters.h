@@ -33,6 +33,7 @@ enum class FilterId : std::uint8_t {
   kStorage,
   kLocalFiles,
   kVolumes,
+  kStorageAnswers,
   kAttempts,
   kClustered,
 };

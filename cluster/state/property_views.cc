@@ -150,9 +150,12 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   // No real update has these numbers.
   if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
   if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});
+  if (spec.name == "BootTime") return Value::dword(state.cluster_dword("DefaultBootTime"));
   if (spec.kind == ObjectKind::kCluster) {
     for (const RealisticSetting& one : kRealisticSettings) {
       if (state.realism() == Realism::kOff || one.property != spec.name) continue;
+      // Older releases in the cluster apply entries without this setting.
+      if (spec.level > 13 && spec.level > functional_level(state)) continue;
       return Value::dword(state.realism() == Realism::kOnProcesses ? one.on_processes : one.in_virtual_time);
     }
     for (const Profile::Default& one : state.profile().defaults) {

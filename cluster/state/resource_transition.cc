@@ -82,7 +82,7 @@ std::optional<ResourceTransition> fail_with_interface(const ClusterState& state,
   const std::string problem = address_problem(state, resource, node);
   if (problem.empty()) return std::nullopt;
   return ResourceTransition{pb::RESOURCE_FAILED, resource.since_ns(),
-                            "It has no network: " + problem + "."};
+                            why(Why::NO_NETWORK, problem)};
 }
 
 ResourceTransition come_online(const ClusterState& state, const pb::Resource& resource) {
@@ -92,18 +92,20 @@ ResourceTransition come_online(const ClusterState& state, const pb::Resource& re
   const Duration since = resource.since_ns();
   if (settings.answer("OnlineAnswer") == Answer::kSilence) {
     return {pb::RESOURCE_FAILED, since + settings.milliseconds("DeadlockTimeout"),
-            std::string(kOnlineDeadlock)};
+            why(Why::ONLINE_DEADLOCK)};
   }
   const Duration takes = settings.milliseconds("OnlineTime");
   const Duration most = settings.milliseconds("PendingTimeout");
   if (takes > most) {
-    return {pb::RESOURCE_FAILED, since + most, "It took too long to come online (PendingTimeout)."};
+    return {pb::RESOURCE_FAILED, since + most,
+            in_words("It took too long to come online (PendingTimeout).")};
   }
   if (settings.answer("OnlineAnswer") == Answer::kNo ||
       contains(settings.value("FailingNodes").texts(), node.name())) {
-    return {pb::RESOURCE_FAILED, since + takes, "It would not come online on " + node.name() + "."};
+    return {pb::RESOURCE_FAILED, since + takes,
+            in_words("It would not come online on " + node.name() + ".")};
   }
-  return {pb::RESOURCE_ONLINE, since + takes, ""};
+  return {pb::RESOURCE_ONLINE, since + takes};
 }
 
 // The first check after this time: they come at whole intervals since it is online.
@@ -135,13 +137,13 @@ std::optional<ResourceTransition> fail_a_check(const ClusterState& state,
       since, told, is_usual ? kUsualInterval : settings.milliseconds("LooksAlivePollInterval"));
   const Duration deadlock = settings.milliseconds("DeadlockTimeout");
   ResourceTransition silent = {pb::RESOURCE_FAILED, first_look + deadlock,
-                               "It did not answer a check (DeadlockTimeout)."};
+                               in_words("It did not answer a check (DeadlockTimeout).")};
   if (looks == Answer::kSilence) return silent;
   if (is == Answer::kYes) return std::nullopt;
   const Duration asked = std::min(next_check(since, told, is_alive_interval(state, settings)),
                                   looks == Answer::kNo ? first_look : kNever);
   if (is == Answer::kNo)
-    return ResourceTransition{pb::RESOURCE_FAILED, asked, std::string(kIsAliveFailed)};
+    return ResourceTransition{pb::RESOURCE_FAILED, asked, why(Why::IS_ALIVE_FAILED)};
   return ResourceTransition{silent.to, asked + deadlock, silent.reason};
 }
 
@@ -154,24 +156,23 @@ std::optional<ResourceTransition> next_transition(const ClusterState& state,
   switch (resource.state()) {
     case pb::RESOURCE_OFFLINE:
       if (!begins) return std::nullopt;
-      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, since, ""};
+      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, since};
     case pb::RESOURCE_FAILED:
       if (!begins || resource.again_at_ns() == 0) return std::nullopt;
-      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, resource.again_at_ns(), ""};
+      return ResourceTransition{pb::RESOURCE_ONLINE_PENDING, resource.again_at_ns()};
     case pb::RESOURCE_ONLINE_PENDING:
-      if (!begins) return ResourceTransition{pb::RESOURCE_OFFLINE, since, ""};  // given up half way
+      if (!begins) return ResourceTransition{pb::RESOURCE_OFFLINE, since};  // given up half way
       return come_online(state, resource);
     case pb::RESOURCE_ONLINE:
       if (begins) return fail_a_check(state, resource);
       if (is_needed(state, resource)) return std::nullopt;
-      return ResourceTransition{pb::RESOURCE_OFFLINE_PENDING, since, ""};
+      return ResourceTransition{pb::RESOURCE_OFFLINE_PENDING, since};
     case pb::RESOURCE_OFFLINE_PENDING: {
       // One that takes longer is terminated.
       const Settings settings(state, resource.name());
       return ResourceTransition{pb::RESOURCE_OFFLINE,
                                 since + std::min(settings.milliseconds("OfflineTime"),
-                                                 settings.milliseconds("PendingTimeout")),
-                                ""};
+                                                 settings.milliseconds("PendingTimeout"))};
     }
     default:
       return std::nullopt;

@@ -23,8 +23,8 @@ namespace failsim {
 
 struct ResourceTransition {
   pb::ResourceState to = pb::RESOURCE_OFFLINE;
-  Duration at = 0;     // the time of policies
-  std::string reason;  // why it fails, for people
+  Duration at = 0;         // the time of policies
+  pb::Reason reason = {};  // why it fails
 };
 
 // Nothing if it stays as it is until somebody does something.

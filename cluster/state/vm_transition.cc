@@ -59,7 +59,7 @@ Course course_of_save(const ClusterState& state, const pb::Vm& vm) {
 }
 
 Course course_of_shutdown(const ClusterState& state, const pb::Vm& vm) {
-  const Duration takes = time_of_vm(state, vm, "ShutdownTime") + time_for_working_set(state, vm);
+  const Duration takes = shutdown_time_of(state, vm);
   const VmMethod method = plan_under_way(vm).method;
   if (method == VmMethod::kRestart) return {takes, std::nullopt};
   const std::string force = "'failsim vm force-shutdown " + quoted_name(vm.name()) + "'";
@@ -142,24 +142,23 @@ std::optional<VmTransition> transition_of_files(const ClusterState& state, const
 
 std::optional<VmTransition> transition_of_guest(const ClusterState& state, const pb::Vm& vm) {
   if (vm.has_operation() || vm.job() != 0 || vm.want() != pb::GUEST_RUNNING) return std::nullopt;
-  const auto fails = [](Duration at, std::string_view reason) {
+  const auto fails = [](Duration at, pb::Reason::Code reason) {
     return VmTransition{.kind = TransitionKind::kFails, .at = at, .reason = reason};
   };
   if (const pb::SharedVolume* lost = lost_volume(state, vm)) {
     const auto minutes =
         static_cast<Duration>(of_vm(state, vm, "AutomaticCriticalErrorActionTimeout"));
-    return fails(lost->since_ns() + minutes * 60 * kSecond,
-                 "Its volume was Unavailable for too long (AutomaticCriticalErrorActionTimeout).");
+    return fails(lost->since_ns() + minutes * 60 * kSecond, pb::Reason::VOLUME_TIMEOUT);
   }
   if (!vm.is_hung() && !vm.has_failed_application()) return std::nullopt;
   if (belongs_to_computer(state, vm)) return std::nullopt;  // Only the cluster monitors guests.
   const Duration at = vm.unwell_since_ns() + time_of_vm(state, vm, "HeartbeatTimeout");
   if (vm.is_hung()) {
     if (of_vm(state, vm, "CheckHeartbeat") == 0) return std::nullopt;
-    return fails(at, "Its guest gives no heartbeat (CheckHeartbeat).");
+    return fails(at, pb::Reason::NO_GUEST_HEARTBEAT);
   }
   if (of_vm(state, vm, "CheckApplicationHealth") == 0) return std::nullopt;
-  return fails(at, "An application in its guest has failed (CheckApplicationHealth).");
+  return fails(at, pb::Reason::APPLICATION_FAILED);
 }
 
 }  // namespace
@@ -208,6 +207,10 @@ bool is_held_still(const ClusterState& state, const pb::Vm& vm) {
 Work work_under_way(const pb::Vm& vm) {
   if (!vm.operation().has_wait()) return Work::kNone;
   return plan_under_way(vm).steps[vm.operation().step()].takes;
+}
+
+Duration shutdown_time_of(const ClusterState& state, const pb::Vm& vm) {
+  return time_of_vm(state, vm, "ShutdownTime") + time_for_working_set(state, vm);
 }
 
 Course course_of(const ClusterState& state, const pb::Vm& vm, Work work) {

@@ -46,6 +46,7 @@ struct Course {
   std::optional<pb::Failure> failure;  // at the end of that time
 };
 Course course_of(const ClusterState& state, const pb::Vm& vm, Work work);
+Duration shutdown_time_of(const ClusterState& state, const pb::Vm& vm);
 
 struct VmTransition {
   enum class Kind : std::uint8_t {
@@ -60,7 +61,7 @@ struct VmTransition {
   Duration at = 0;  // as policies count time
   TaskId task = 0;
   std::uint32_t percent = 0;
-  std::string_view reason = {};
+  pb::Reason::Code reason = pb::Reason::OTHER;
 };
 // Nothing if time changes nothing.
 std::optional<VmTransition> next_transition(const ClusterState& state, const pb::Vm& vm);

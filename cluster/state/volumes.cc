@@ -10,6 +10,7 @@
 #include "cluster/event/reasons.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/vm_row.h"
@@ -42,23 +43,24 @@ std::uint64_t own_bytes(const ClusterState& state, const pb::Vm& vm) {
 // The state of a volume that has its coordinator.
 VolumeTransition at_work(const ClusterState& state, const pb::SharedVolume& volume, Duration at) {
   if (of_volume(state, volume.name(), "RedirectedAccess") != 0) {
-    return {pb::VOLUME_ACTIVE_REDIRECTED, volume.coordinator(), at, "RedirectedAccess is set"};
+    return {pb::VOLUME_ACTIVE_REDIRECTED, volume.coordinator(), at,
+            in_words("RedirectedAccess is set")};
   }
   for (const auto& [id, node] : state.nodes()) {
     if (node->state() != pb::NODE_UP || reaches(state, id, volume.name())) continue;
     return {pb::VOLUME_ACTIVE_VOLUME_REDIRECTED, volume.coordinator(), at,
-            node->name() + " does not reach its disk"};
+            in_words(node->name() + " does not reach its disk")};
   }
-  return {pb::VOLUME_ACTIVE, volume.coordinator(), at, "every node reaches its disk"};
+  return {pb::VOLUME_ACTIVE, volume.coordinator(), at, in_words("every node reaches its disk")};
 }
 
-// Why its coordinator cannot go on; empty if it can.
-std::string coordinator_lost(const ClusterState& state, const pb::SharedVolume& volume) {
+// Returns why its coordinator cannot go on, or nothing if it can.
+std::optional<Why> coordinator_lost(const ClusterState& state, const pb::SharedVolume& volume) {
   const pb::Node& node = *state.node(volume.coordinator());
-  if (node.state() != pb::NODE_UP || node.incarnation() != volume.coordinator_incarnation()) {
-    return "its coordinator " + node.name() + " is gone";
-  }
-  return reaches(state, node.id(), volume.name()) ? "" : node.name() + " does not reach its disk";
+  if (node.state() != pb::NODE_UP || node.incarnation() != volume.coordinator_incarnation())
+    return why_at(Why::COORDINATOR_GONE, node.name());
+  if (reaches(state, node.id(), volume.name())) return std::nullopt;
+  return in_words(node.name() + " does not reach its disk");
 }
 
 }  // namespace
@@ -118,6 +120,8 @@ bool is_usable(const ClusterState& state, const std::string& volume) {
 
 pb::VolumeState state_on(const ClusterState& state, const pb::SharedVolume& volume, NodeId node) {
   if (state.node(node)->state() != pb::NODE_UP) return pb::VOLUME_UNAVAILABLE;
+  if (is_storage_silent(*state.node(node)) && volume.state() != pb::VOLUME_UNAVAILABLE)
+    return pb::VOLUME_PAUSED;
   const bool is_direct =
       volume.state() == pb::VOLUME_ACTIVE_VOLUME_REDIRECTED && reaches(state, node, volume.name());
   return is_direct ? pb::VOLUME_ACTIVE : volume.state();
@@ -224,32 +228,31 @@ std::optional<VolumeTransition> next_transition(const ClusterState& state,
   if (volume.is_offline() || is_in_maintenance || best == kNoNode) {
     if (is_unavailable) return std::nullopt;
     return VolumeTransition{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
-                            volume.is_offline() ? "it was taken offline"
-                            : is_in_maintenance ? "MaintenanceMode is set"
-                                                : "no node reaches its disk"};
+                            in_words(volume.is_offline() ? "it was taken offline"
+                                     : is_in_maintenance ? "MaintenanceMode is set"
+                                                         : "no node reaches its disk")};
   }
   if (volume.lacks_copies()) {
     if (is_unavailable) return std::nullopt;
-    const char* const cause = has_pool_quorum(state) ? "it lacks too many copies, because "
-                                                     : "its pool has no quorum, because ";
-    return VolumeTransition{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0,
-                            cause + missing_copies(state, volume)};
+    Why reason = why(has_pool_quorum(state) ? Why::COPIES_MISSING : Why::POOL_WITHOUT_QUORUM,
+                     missing_copies(state, volume));
+    for (const NodeId node : nodes_without_copy(state, volume))
+      reason.add_nodes(state.names().node(node));
+    return VolumeTransition{pb::VOLUME_UNAVAILABLE, volume.coordinator(), 0, std::move(reason)};
   }
-  const std::string lost = coordinator_lost(state, volume);
-  const NodeId next = lost.empty() ? volume.coordinator() : best;
-  if (is_unavailable)
-    return VolumeTransition{pb::VOLUME_PAUSED, next, 0, std::string(kVolumeReturns)};
-  if (!lost.empty()) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, lost};
+  const std::optional<Why> lost = coordinator_lost(state, volume);
+  const NodeId next = lost ? best : volume.coordinator();
+  if (is_unavailable) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, why(Why::VOLUME_RETURNS)};
+  if (lost) return VolumeTransition{pb::VOLUME_PAUSED, next, 0, *lost};
   const pb::Node& coordinator = *state.node(volume.coordinator());
   if (coordinator.paused() && coordinator.has_drain() && !state.node(best)->paused()) {
     return VolumeTransition{pb::VOLUME_PAUSED, best, 0,
-                            coordinator.name() + std::string(kIsDrained)};
+                            why_at(Why::NODE_DRAINED, coordinator.name())};
   }
   const NodeId wanted = coordinator_by_rule(state, volume.name());
   if (wanted != kNoNode && wanted != volume.coordinator() && !state.node(wanted)->paused() &&
       reaches(state, wanted, volume.name())) {
-    return VolumeTransition{pb::VOLUME_PAUSED, wanted, 0,
-                            "it follows a group of its affinity rule"};
+    return VolumeTransition{pb::VOLUME_PAUSED, wanted, 0, why(Why::VOLUME_FOLLOWS_GROUP)};
   }
   if (volume.state() == pb::VOLUME_PAUSED) {
     const auto pause = static_cast<Duration>(of_volume(state, volume.name(), "PauseTime"));

@@ -78,7 +78,7 @@ struct VolumeTransition {
   pb::VolumeState to = pb::VOLUME_UNAVAILABLE;
   NodeId coordinator = kNoNode;
   Duration at = 0;  // as policies count time
-  std::string reason;
+  pb::Reason reason;
 };
 // Nothing if it stays as it is.
 std::optional<VolumeTransition> next_transition(const ClusterState& state,

@@ -14,11 +14,12 @@ namespace {
 
 using raft::Contact;
 
-pb::Command::ChangeSeat seat_change(NodeId member, pb::Seat to, const std::string& reason) {
+pb::Command::ChangeSeat seat_change(NodeId member, pb::Seat to, const Why& reason = {}) {
   pb::Command::ChangeSeat change;
   change.set_member(member);
   change.set_to(to);
-  change.set_reason(reason);
+  change.set_reason(stored_text(reason));
+  *change.mutable_why() = reason;
   return change;
 }
 
@@ -72,30 +73,31 @@ NodeId next_to_vote(const ClusterState& state, const std::set<NodeId>& voters,
   });
 }
 
-std::string why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
+Why why_no_vote(const ClusterState& state, NodeId member, const ContactWith& contact) {
   if (is_witness(member)) {
-    if (member != state.cluster().witness()) return std::string(kWitnessReplaced);
-    if (is_witness_stopped(state)) return "its resource is not online";
-    return contact(member) == Contact::kSilent ? "it does not answer" : std::string(kOddVoters);
+    if (member != state.cluster().witness()) return why(Why::WITNESS_REPLACED);
+    if (is_witness_stopped(state)) return in_words("its resource is not online");
+    return contact(member) == Contact::kSilent ? in_words("it does not answer")
+                                               : why(Why::ODD_VOTERS);
   }
   const pb::Node& node = *state.node(member);
-  if (node.eviction() != 0) return "it is evicted";
-  if (!may_vote(state, node)) return "its NodeWeight is 0";
-  return node.state() == pb::NODE_DOWN ? "it is Down" : "an even number of votes could tie";
+  if (node.eviction() != 0) return why(Why::EVICTED);
+  if (!may_vote(state, node)) return in_words("its NodeWeight is 0");
+  return in_words(node.state() == pb::NODE_DOWN ? "it is Down"
+                                                : "an even number of votes could tie");
 }
 
 // Those who come or go without a vote: no quorum changes by it.
 std::optional<pb::Command::ChangeSeat> next_learner_change(const ClusterState& state) {
   for (const auto& [id, node] : state.nodes()) {
     const bool leaves = node->eviction() != 0;
-    if (leaves && node->seat() != pb::SEAT_VOTES) return seat_change(id, pb::SEAT_NONE, "");
-    if (node->seat() == pb::SEAT_NONE) return seat_change(id, pb::SEAT_LEARNS, "");
+    if (leaves && node->seat() != pb::SEAT_VOTES) return seat_change(id, pb::SEAT_NONE);
+    if (node->seat() == pb::SEAT_NONE) return seat_change(id, pb::SEAT_LEARNS);
   }
   const pb::Cluster& cluster = state.cluster();
   if (cluster.seated_witness() == cluster.witness() || cluster.witness_votes()) return std::nullopt;
-  return cluster.seated_witness() == kNoNode
-             ? seat_change(cluster.witness(), pb::SEAT_LEARNS, "")
-             : seat_change(cluster.seated_witness(), pb::SEAT_NONE, "");
+  return cluster.seated_witness() == kNoNode ? seat_change(cluster.witness(), pb::SEAT_LEARNS)
+                                             : seat_change(cluster.seated_witness(), pb::SEAT_NONE);
 }
 
 }  // namespace
@@ -155,7 +157,7 @@ std::optional<pb::Command::ChangeSeat> next_seat_change(const ClusterState& stat
   if (const NodeId member = next_to_vote(state, voters, wanted); member != kNoNode) {
     return seat_change(
         member, pb::SEAT_VOTES,
-        is_witness(member) ? std::string(kEvenVoters) : "it is Up and has caught up");
+        is_witness(member) ? why(Why::EVEN_VOTERS) : in_words("it is Up and has caught up"));
   }
   return loss(true);
 }

@@ -133,7 +133,7 @@ std::string drain_error(const EntryFacts& facts) {
 
 std::string migration_error(const EntryFacts& facts) {
   const auto code = static_cast<std::uint32_t>(event_field(facts.event, "code").number());
-  return "0x" + hex_digits(migration_hresult(code, reason_text(facts)), "0123456789ABCDEF");
+  return "0x" + hex_digits(migration_hresult(code, reason_code(facts.event)), "0123456789ABCDEF");
 }
 
 std::string migration_failure(const EntryFacts& facts) {
@@ -160,8 +160,7 @@ std::string reason_text(const EntryFacts& facts) {
 }
 
 std::string cause(const EntryFacts& facts) {
-  const std::string reason = reason_text(facts);
-  return reason.empty() ? "" : " Cause: " + reason_clause(reason) + ".";
+  return reason_text(facts).empty() ? "" : " Cause: " + reason_clause(reason_of(facts.event)) + ".";
 }
 
 std::string old_value(const EntryFacts& facts) {

@@ -28,22 +28,20 @@ inline bool is_new_owner(const pb::EventRecord& event) {
 }
 
 inline bool fails_over(const pb::EventRecord& event) {
-  return is_new_owner(event) && is_failover(event_field(event, "reason").text()) &&
+  return is_new_owner(event) && is_failover(event) &&
          event_field(event, "from").text() != event_field(event, "to").text();
 }
 
 // The restart of a failed guest has the guest's error as its reason.
 inline bool restarts_failed_guest(const pb::EventRecord& event) {
   if (!is_event(event.kind(), "owner")) return false;
-  const std::string& reason = event_field(event, "reason").text();
-  return is_failover(reason) && !reason.starts_with(kOwnerGone) &&
-         !reason.starts_with(kMayRunAgain);
+  const Why::Code reason = reason_code(event);
+  return is_failover(event) && reason != Why::OWNER_GONE && reason != Why::MAY_RUN_AGAIN;
 }
 
 inline bool fails_back(const pb::EventRecord& event) {
   if (!is_event(event.kind(), "vm-moves") && !is_event(event.kind(), "group-moves")) return false;
-  const std::string& reason = event_field(event, "reason").text();
-  return reason.ends_with(kByFailbackPolicy) || reason.ends_with(kWasResumed);
+  return reason_code(event) == Why::FAILBACK_POLICY || reason_code(event) == Why::NODE_RESUMED;
 }
 
 inline bool stays_failed(const pb::EventRecord& event) {
@@ -126,7 +124,7 @@ inline bool loses_protected_network(const pb::EventRecord& event) {
 // After a partition, a node can be marked Down for the heartbeats that it missed meanwhile,
 // although its first messages have just arrived.
 inline bool is_late_removal(const pb::EventRecord& event) {
-  return event_field(event, "reason").text().starts_with(kSilentFor) &&
+  return reason_code(event) == Why::HEARTBEATS_MISSED &&
          event.log_data().silent_since_ns() == event.wall_time_ns();
 }
 

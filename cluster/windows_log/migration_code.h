@@ -2,24 +2,21 @@
 #pragma once
 
 #include <cstdint>
-#include <string_view>
 
 #include "cluster/base/error.h"
+#include "cluster/proto/state.pb.h"
 
 namespace failsim {
 
-// failsim has one code for all aborted migrations, so the transport's words in `reason` tell a
-// socket error from the others.
-constexpr std::uint32_t migration_hresult(std::uint32_t code, std::string_view reason) {
+// failsim has one error code for all aborted migrations, so the reason tells a socket error from
+// the others.
+constexpr std::uint32_t migration_hresult(std::uint32_t code, pb::Reason::Code reason) {
   constexpr std::uint32_t kWin32Facility = 0x80070000;
   constexpr std::uint32_t kConnectionReset = 10054;
   constexpr std::uint32_t kConnectionTimedOut = 10060;
   if (code == static_cast<std::uint32_t>(Code::kOperationAborted)) {
-    const auto has = [reason](std::string_view words) {
-      return reason.find(words) != std::string_view::npos;
-    };
-    if (has("the connection")) code = kConnectionReset;
-    if (has("the data port") || has("the data connection")) code = kConnectionTimedOut;
+    if (reason == pb::Reason::CONNECTION_RESET) code = kConnectionReset;
+    if (reason == pb::Reason::CONNECTION_TIMED_OUT) code = kConnectionTimedOut;
   }
   return code > 0xFFFF ? code : kWin32Facility | code;
 }

@@ -20,7 +20,7 @@ void NodeMetrics::count_events(const ClusterState& state) {
     ++events_[event.kind()];
     const bool is_new_owner =
         is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner");
-    if (is_new_owner && is_failover(event_field(event, "reason").text())) ++failovers_;
+    if (is_new_owner && is_failover(event)) ++failovers_;
   }
   counted_ = state.cluster().last_event();
 }

@@ -36,7 +36,7 @@ Measured measured_as(std::string name, const model::Class& type, const model::Pr
 // Prometheus counts time in seconds, and the properties count it in milliseconds.
 std::string sample_of(const Measured& metric, const model::Value& value) {
   const model::Type type = metric.property->type;
-  if (!metric.property->names.json.ends_with("_ms")) {
+  if (!metric.property->names.metric.ends_with("_seconds")) {
     return type.kind == model::Kind::kFlag ? std::to_string(value.number)
                                            : scalar_text(type, value);
   }

@@ -198,8 +198,7 @@ json::value job_error(const pb::Task& task) {
 
 json::value state_change_reason(const pb::EventRecord& event) {
   if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
-    return is_failover(event_field(event, "reason").text()) ? named(2, "Failover")
-                                                            : named(1, "Move");
+    return is_failover(event) ? named(2, "Failover") : named(1, "Move");
   }
   const bool has_failed = is_event(event.kind(), "migration-state") &&
                           event_field(event, "job_id").number() != 0 &&
@@ -227,6 +226,10 @@ json::object event(const pb::EventRecord& event, const ClusterState& state) {
   const std::string node = event.node() == kNoNode ? "" : node_name_in_event(state, event);
   if (!node.empty()) rendered["node"] = node;
   for (const auto& field : event.fields()) rendered[field.name()] = field_value(field);
+  if (has_fields(event, {"reason"}) || is_event(event.kind(), "queued"))
+    rendered["reason_code"] = row_of(reason_code(event)).name;
+  if (!event.context().request_id().empty()) rendered["request_id"] = event.context().request_id();
+  if (event.context().caused_by() != 0) rendered["caused_by"] = event.context().caused_by();
   rendered["message"] = sentence_of(event, node);
   return rendered;
 }

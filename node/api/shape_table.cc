@@ -280,7 +280,9 @@ std::vector<HttpShape> incident_shapes() {
 std::vector<HttpShape> log_shapes() {
   return {
       {"Event",
-       "A cluster event. Each kind of event has further fields.",
+       "A cluster event. Each kind of event has further fields. One with a reason also has "
+       "`reason_code`. If they are known, `request_id` is the `Request-Id` of the request that has "
+       "led to it, and `caused_by` is the number of the event that has caused it.",
        {{"number: integer", "The sequence number, which is the same on all nodes."},
         {"time", kTime, "The time of the event."},
         {"node: string?", "The node that the event belongs to."},

@@ -19,7 +19,12 @@ constexpr Duration kRetryInterval = 100 * kMillisecond;
 }  // namespace
 
 Guest::Guest(GuestHost& host, GuestOrder order, std::shared_ptr<GuestView> view)
-    : host_(host), order_(std::move(order)), view_(std::move(view)) {
+    : host_(host),
+      order_(std::move(order)),
+      view_(std::move(view)),
+      pauses_(host.pause_rules(), [this](const pb::Outage& pause) {
+        host_.report(GuestPause{order_.vm, order_.epoch, order_.boot_id, pause});
+      }) {
   ordered_at_ = boottime_now();
   view_->boot_id.store(order_.boot_id);
   view_->is_unleased.store(order_.is_unleased);
@@ -50,7 +55,11 @@ void Guest::order(const GuestOrder& order) {
                 "VM '" + order_.vm + "' on " + host_.node() + " ended because its node lost quorum",
                 pb::CONDITION_IMAGE_LOST);
   }
-  if (order.want != pb::GUEST_RUNNING && phase_ != Phase::kGone) end_pause(boottime_now());
+  if (order.held_for) {
+    begin_pause(*order.held_for, boottime_now());
+  } else if (order.want != pb::GUEST_RUNNING && phase_ != Phase::kGone) {
+    pauses_.excuse(boottime_now());
+  }
   if (hold_ == Hold::kDropped) hold_ = Hold::kNone;
   // A save that failed left a whole guest: this order is a new attempt.
   if (condition_ == pb::CONDITION_FAILED && phase_ == Phase::kReady) {
@@ -169,6 +178,7 @@ void Guest::on_registered(const Epoch& epoch, const pb::VolumeReply& reply) {
   registered_ = epoch;
   registered_at_ = boottime_now();
   last_counter_ = reply.last_counter();
+  history_.assign(reply.history().begin(), reply.history().end());
   advance();
 }
 
@@ -274,6 +284,7 @@ void Guest::report_condition() {
   report.task_result = static_cast<std::uint32_t>(task_result_);
   report.error = error_;
   report.lease_change = order_.lease_change;
+  if (condition_ == pb::CONDITION_RUNNING) report.history = history_;
   host_.report(report);
 }
 

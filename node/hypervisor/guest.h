@@ -26,6 +26,7 @@
 #include "cluster/effects.h"
 #include "cluster/migration/dirty_watch.h"
 #include "cluster/vm/guest_model.h"
+#include "cluster/vm/pause_meter.h"
 #include "cluster/vm/task_result.h"
 #include "node/hypervisor/guest_host.h"
 #include "node/hypervisor/missing_pages.h"
@@ -49,6 +50,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   // Stops and gives the memory back, at once. Nothing is reported.
   void destroy(const std::string& why);
   void report_condition();
+  void repeat_latest_pause() const { pauses_.repeat_report(); }
 
   // The time it asked for has come.
   void run(Time now);
@@ -111,9 +113,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void note_executes();
   void note_stops();
   void note_held(bool held);
-  // These report each GuestPause: when it is noticed, and when it ends.
   void begin_pause(pb::Outage::Cause cause, Time since);
-  void end_pause(Time now);
   void notice_freeze();
   void stop_executing();
   void quantum(Time now);
@@ -182,7 +182,9 @@ class Guest : public std::enable_shared_from_this<Guest> {
   bool noted_held_ = false;
   bool has_begun_ = false;  // has ever executed here
   bool waiting_for_lease_ = false;
-  std::optional<GuestPause> pause_;
+  PauseMeter pauses_;
+  std::vector<pb::GuestPauses> history_;  // as the latest registration has told
+  Time noticed_thaw_ = 0;
   std::weak_ptr<const Throttle> throttle_;
   Time rests_until_ = 0;      // throttled: no quantum before
   Time last_ran_ = 0;         // what guest time is counted from

@@ -30,6 +30,7 @@ class GuestHost {
  public:
   virtual ~GuestHost() = default;
 
+  virtual NodeId self() const = 0;
   virtual const std::string& node() const = 0;
   virtual MemoryBudget& budget() = 0;
   virtual Workers& workers() = 0;
@@ -50,6 +51,7 @@ class GuestHost {
   virtual void wake_at(Guest& guest, Time at) = 0;
   // Looks at the clock and the lease at this very moment.
   virtual bool may_execute(bool is_unleased) const = 0;
+  virtual const PauseRules& pause_rules() const = 0;
   // Returns when the guest thread last continued after it had been frozen, or 0.
   virtual Time thawed_at() const = 0;
   // Guest time between two counts: kGuestCountInterval, longer when very many guests share a node.

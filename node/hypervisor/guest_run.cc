@@ -20,6 +20,8 @@ constexpr std::uint64_t kWritesPerQuantum = 512;
 constexpr Duration kShortestSleep = kMillisecond;
 // Time the host took away from a guest is not the guest's.
 constexpr Duration kLongestGap = 100 * kMillisecond;
+// A guest that waits is run this often, so that a long wait or a freeze of the host is noticed.
+constexpr Duration kLookWhileWaiting = 100 * kMillisecond;
 
 Time next_grid(Time at, Duration grid) {
   return (at + grid - 1) / grid * grid;
@@ -53,9 +55,12 @@ void Guest::quantum(Time now) {
     return;
   }
   waiting_for_lease_ = false;
-  if (missing_ && missing_->is_stalled()) return;
+  pauses_.execute(now);
+  if (missing_ && missing_->is_stalled()) {
+    last_ran_ = last_quantum_at_ = now;
+    return;
+  }
   if (!executed_) on_first_quantum(now);
-  end_pause(now);
   note_executes();
   if (host_.faults() != nullptr) {
     suffer_faults();
@@ -76,6 +81,7 @@ void Guest::quantum(Time now) {
   if (guest_time_ >= next_count_at_ && !append_outstanding_) {
     next_count_at_ = std::max(next_count_at_, guest_time_ - kLongestGap) + host_.count_interval();
     model_->count();
+    pauses_.begin_write(now);
     append_counter();
   }
   if (model_->tracks_pages() && guest_time_ >= next_look_at_) watch();
@@ -110,7 +116,10 @@ void Guest::execute_with_pages_missing(Duration elapsed) {
   const auto wanted = model_->execute_until(
       elapsed, kWritesPerQuantum, [this](std::uint64_t page) { return missing_->has(page); },
       [this](std::uint64_t page, std::uint32_t count) { write_page(page, count); });
-  if (wanted) missing_->stall(*wanted, boottime_now());
+  if (!wanted) return;
+  const Time now = boottime_now();
+  missing_->stall(*wanted, now);
+  pauses_.begin_page_wait(now);
 }
 
 void Guest::write_page(std::uint64_t page, std::uint32_t count) {
@@ -125,12 +134,14 @@ void Guest::write_page(std::uint64_t page, std::uint32_t count) {
 void Guest::schedule(Time now) {
   Time at = retry_at_;
   const bool is_stalled = missing_ && missing_->is_stalled();
-  if (executing_ && !waiting_for_lease_ && !is_stalled) {
+  if (executing_ && !waiting_for_lease_ && is_stalled) {
+    at = std::min(at, now + kLookWhileWaiting);
+  } else if (executing_ && !waiting_for_lease_) {
     const bool writes = model_->tracks_pages();
     if (writes && model_->state().owed_page_writes > 0) {
       at = std::min(at, now);
     } else {
-      Duration pause = append_outstanding_ ? kSecond : next_count_at_ - guest_time_;
+      Duration pause = append_outstanding_ ? kLookWhileWaiting : next_count_at_ - guest_time_;
       if (writes) pause = std::min(pause, model_->write_interval());
       const Duration rest = pause * 100 / (100 - Duration{throttle_percent()});
       // Guests that do nothing but count do it together: so do the volume and its disk.
@@ -149,6 +160,9 @@ void Guest::append_counter() {
   const std::uint64_t counter = model_->state().counter;
   request.mutable_append()->set_counter(counter);
   request.mutable_append()->set_boot_id(order_.boot_id);
+  const Duration interval = host_.count_interval() * 100 / (100 - Duration{throttle_percent()});
+  *request.mutable_append()->mutable_progress() =
+      pauses_.progress(host_.self(), boottime_now(), interval);
   submit(std::move(request),
          [this, counter](const pb::VolumeReply& reply) { on_appended(counter, reply); });
 }
@@ -165,6 +179,8 @@ void Guest::on_appended(std::uint64_t counter, const pb::VolumeReply& reply) {
     return;
   }
   append_outstanding_ = false;
+  notice_freeze();
+  pauses_.end_write(boottime_now());
   view_->counter.store(counter);
   advance();
   if (executing_) schedule(boottime_now());
@@ -182,20 +198,15 @@ void Guest::suffer_faults() {
 // ---- for those who watch ------------------------------------------------------------------------
 
 void Guest::begin_pause(pb::Outage::Cause cause, Time since) {
-  // The wait for the first quantum is part of a start or a blackout.
-  if (pause_ || !executing_ || last_quantum_at_ == 0) return;
-  pause_ = GuestPause{order_.vm, order_.epoch, order_.boot_id, cause, since, 0};
-  host_.report(*pause_);
-}
-
-void Guest::end_pause(Time now) {
-  if (!pause_) return;
-  pause_->until = now;
-  host_.report(*std::exchange(pause_, std::nullopt));
+  if (!executing_) return;
+  if (last_quantum_at_ == 0 && cause == pb::Outage::LEASE_EXPIRED)
+    return pauses_.await_first_lease(since);
+  pauses_.stop(cause, since);
 }
 
 void Guest::notice_freeze() {
-  if (executed_ && host_.thawed_at() > last_quantum_at_) {
+  const bool is_new = std::exchange(noticed_thaw_, host_.thawed_at()) != host_.thawed_at();
+  if (is_new && executed_ && host_.thawed_at() > last_quantum_at_) {
     begin_pause(pb::Outage::HOST_FROZEN, last_quantum_at_);
   }
 }

@@ -8,6 +8,7 @@
 #include "node/base/boottime.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
+#include "storage/volume.h"
 
 namespace failsim::node {
 namespace {
@@ -23,21 +24,16 @@ constexpr Duration kShortestFreeze = 250 * kMillisecond;
 
 }  // namespace
 
-GuestScheduler::GuestScheduler(std::string node, MemoryBudget& budget, Workers& workers,
-                               KeptPages& kept, VolumePort& volume,
-                               std::function<void(const GuestReport&)> report_guest,
-                               std::function<void(const TransferReport&)> report_transfer,
-                               std::function<void(const GuestPause&)> report_pause,
-                               TakeImage take_image, HypervisorFaults* faults,
-                               ObservationLog* observations)
-    : node_(std::move(node)),
+GuestScheduler::GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, KeptPages& kept,
+                               VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
+                               HypervisorFaults* faults, ObservationLog* observations)
+    : self_(self),
+      node_(node_name(self)),
       budget_(budget),
       workers_(workers),
       kept_(kept),
       volume_(volume),
-      report_guest_(std::move(report_guest)),
-      report_transfer_(std::move(report_transfer)),
-      report_pause_(std::move(report_pause)),
+      report_(std::move(report)),
       take_image_(std::move(take_image)),
       faults_(faults),
       observations_(observations),
@@ -58,6 +54,10 @@ void GuestScheduler::order(const GuestOrder& order) {
 void GuestScheduler::set_lease(Time until) {
   lease_until_.store(until, std::memory_order_release);
   post([this] { after_lease_change(); });
+}
+
+void GuestScheduler::set_pause_rules(const PauseRules& rules) {
+  post([this, rules] { pause_rules_ = rules; });
 }
 
 void GuestScheduler::stop() {
@@ -83,7 +83,11 @@ void GuestScheduler::end_leased_guests() {
 
 void GuestScheduler::report_guests() {
   post([this] {
-    for (const auto& [vm, guest] : guests_) guest->report_condition();
+    for (const auto& [vm, guest] : guests_) {
+      guest->report_condition();
+      guest->repeat_latest_pause();
+    }
+    storage_.repeat_report();
   });
 }
 
@@ -135,13 +139,15 @@ void GuestScheduler::run() {
   while (!stopping_.load(std::memory_order_acquire)) {
     perform_tasks();
     run_due_guests();
+    watch_storage();
     if (check_pages()) continue;
     {
       const std::lock_guard lock(tasks_mutex_);
       if (!tasks_.empty()) continue;
       sleeping_ = true;
     }
-    const Time next = due_.empty() ? kNever : due_.begin()->first;
+    const Time next = std::min(due_.empty() ? kNever : due_.begin()->first,
+                               pause_rules_.wait_threshold == 0 ? kNever : storage_.next_look());
     const Time now = read_clock();
     expected_at_ = std::max(now, next);
     if (next > now && !stopping_.load(std::memory_order_acquire)) signal_.wait(next);
@@ -153,8 +159,20 @@ void GuestScheduler::run() {
 
 Time GuestScheduler::read_clock() {
   const Time now = boottime_now();
-  if (now - std::exchange(expected_at_, now) >= kShortestFreeze) thawed_at_ = now;
+  const Time expected = std::exchange(expected_at_, now);
+  if (now - expected >= kShortestFreeze) {
+    thawed_at_ = now;
+    storage_.froze(expected);
+  }
   return now;
+}
+
+void GuestScheduler::watch_storage() {
+  const Time now = read_clock();
+  if (pause_rules_.wait_threshold == 0 || now < storage_.next_look() || !storage_.look(now)) return;
+  volume_.submit(probe_request(), [this](const pb::VolumeReply& reply) {
+    post([this, is_ok = has_probe_succeeded(reply)] { storage_.probed(is_ok, read_clock()); });
+  });
 }
 
 void GuestScheduler::perform_tasks() {
@@ -238,7 +256,7 @@ void GuestScheduler::perform(const GuestOrder& order) {
     report.boot_id = order.boot_id;
     report.condition = pb::CONDITION_ABSENT;
     report.lease_change = order.lease_change;
-    report_guest_(report);
+    report_(report);
     return;
   }
   const auto guest = std::make_shared<Guest>(*this, order, view_of(order.vm));

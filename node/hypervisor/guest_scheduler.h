@@ -18,9 +18,11 @@
 #include <utility>
 #include <vector>
 
+#include "cluster/vm/storage_watch.h"
 #include "node/hypervisor/channel.h"
 #include "node/hypervisor/guest.h"
 #include "node/hypervisor/guest_host.h"
+#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 
@@ -30,16 +32,15 @@ class GuestScheduler : public GuestHost {
                                                        std::uint64_t attempt, std::string& why)>;
 
   // Everything referred to must outlive the scheduler.
-  GuestScheduler(std::string node, MemoryBudget& budget, Workers& workers, KeptPages& kept,
-                 VolumePort& volume, std::function<void(const GuestReport&)> report_guest,
-                 std::function<void(const TransferReport&)> report_transfer,
-                 std::function<void(const GuestPause&)> report_pause, TakeImage take_image,
+  GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, KeptPages& kept,
+                 VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
                  HypervisorFaults* faults, ObservationLog* observations);
   ~GuestScheduler() override;
 
   // ---- from any thread ----
   void order(const GuestOrder& order);
   void set_lease(Time until);
+  void set_pause_rules(const PauseRules& rules);
   // Stops every guest; when it returns none executes, and none ever will. Idempotent.
   void stop();
   // Voids the lease, and returns when only unleased guests are left. Must not follow stop().
@@ -55,6 +56,7 @@ class GuestScheduler : public GuestHost {
                   std::function<void(Guest* guest)> task);
 
   // ---- GuestHost ----
+  NodeId self() const override { return self_; }
   const std::string& node() const override { return node_; }
   MemoryBudget& budget() override { return budget_; }
   Workers& workers() override { return workers_; }
@@ -62,9 +64,10 @@ class GuestScheduler : public GuestHost {
   VolumePort& volume() override { return volume_; }
   HypervisorFaults* faults() override { return faults_; }
   ObservationLog* observations() override { return observations_; }
-  void report(const GuestReport& report) override { report_guest_(report); }
-  void report(const TransferReport& report) override { report_transfer_(report); }
-  void report(const GuestPause& pause) override { report_pause_(pause); }
+  void report(const GuestReport& report) override { report_(report); }
+  void report(const TransferReport& report) override { report_(report); }
+  void report(const GuestPause& pause) override { report_(pause); }
+  const PauseRules& pause_rules() const override { return pause_rules_; }
   Time thawed_at() const override { return thawed_at_; }
   void post(std::function<void()> task) override;
   void wake_at(Guest& guest, Time at) override;
@@ -80,6 +83,7 @@ class GuestScheduler : public GuestHost {
   Time read_clock();
   void perform_tasks();
   void run_due_guests();
+  void watch_storage();
   void after_lease_change();
   bool check_pages();
   void perform(const GuestOrder& order);
@@ -87,14 +91,13 @@ class GuestScheduler : public GuestHost {
   void destroy(const std::string& vm, const std::string& why);
   std::shared_ptr<GuestView> view_of(const std::string& vm);
 
+  const NodeId self_;
   const std::string node_;
   MemoryBudget& budget_;
   Workers& workers_;
   KeptPages& kept_;
   VolumePort& volume_;
-  const std::function<void(const GuestReport&)> report_guest_;
-  const std::function<void(const TransferReport&)> report_transfer_;
-  const std::function<void(const GuestPause&)> report_pause_;
+  const Hypervisor::Report report_;
   const TakeImage take_image_;
   HypervisorFaults* const faults_;
   ObservationLog* const observations_;
@@ -111,6 +114,8 @@ class GuestScheduler : public GuestHost {
   std::map<std::string, std::shared_ptr<GuestView>> views_;
 
   // ---- of the guest thread ----
+  PauseRules pause_rules_;
+  StorageWatch storage_{pause_rules_, [this](const StorageSilence& silence) { report_(silence); }};
   std::map<std::string, std::shared_ptr<Guest>> guests_;
   std::set<std::pair<Time, Guest*>> due_;
   std::map<Guest*, Time> due_at_;

@@ -76,7 +76,11 @@ void Guest::await_pages() {
 void Guest::pages_came() {
   if (!missing_ || phase_ != Phase::kReady) return;
   const Time now = boottime_now();
-  if (missing_->resolve(now)) last_ran_ = now;  // guest time stood still
+  notice_freeze();
+  if (missing_->resolve(now)) {
+    last_ran_ = now;  // guest time stood still
+    pauses_.end_page_wait(now);
+  }
   const bool has_resumed = resumed_ && resumed_->held_at == 0;
   if (missing_->is_complete() && has_resumed) report_pages_here();
   schedule(now);

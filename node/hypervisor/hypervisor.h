@@ -60,7 +60,8 @@ struct HypervisorConfig {
 
 class Hypervisor {
  public:
-  using Reported = std::variant<GuestReport, TransferReport, GuestPause, StorageProbed>;
+  using Reported =
+      std::variant<GuestReport, TransferReport, GuestPause, StorageProbed, StorageSilence>;
   using Report = std::function<void(Reported)>;
 
   // Opens the data port; an error says which address and port were refused and why.
@@ -74,6 +75,8 @@ class Hypervisor {
   // Guests execute only while CLOCK_BOOTTIME is before `until`; each compares it itself at the
   // start of every quantum. Unleased guests are exempt.
   virtual void set_lease(Time until) = 0;
+  // Until the first call, no wait is an outage, and storage is not watched.
+  virtual void set_pause_rules(const PauseRules& rules) = 0;
   // What is true this moment; `token` is left 0.
   virtual pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const = 0;
   // Counts the guests that are built: those that run, and those that are paused.

@@ -50,9 +50,7 @@ HypervisorImpl::HypervisorImpl(const HypervisorConfig& config, HypervisorSeams s
       workers_(kWorkers),
       kept_(budget_, workers_) {
   scheduler_ = std::make_unique<GuestScheduler>(
-      node_name(config.self), budget_, workers_, kept_, *seams_.volume,
-      [this](const GuestReport& guest) { report_(guest); }, transfer_reporter(),
-      [this](const GuestPause& pause) { report_(pause); },
+      config.self, budget_, workers_, kept_, *seams_.volume, report_,
       [this](const std::string& vm, TaskId job, std::uint64_t attempt, std::string& why) {
         return take_image(vm, job, attempt, why);
       },

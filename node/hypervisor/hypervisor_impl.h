@@ -37,6 +37,7 @@ class HypervisorImpl : public Hypervisor {
   void order(const TransferOrder& order) override;
   void probe_storage() override;
   void set_lease(Time until) override;
+  void set_pause_rules(const PauseRules& rules) override { scheduler_->set_pause_rules(rules); }
   pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const override;
   std::size_t guest_count() const override { return scheduler_->guest_count(); }
   void stop_guests() override;

@@ -71,6 +71,7 @@ bool SourceConnections::connect() {
   for (std::uint32_t stream = 0; stream < streams(); ++stream) {
     if (!hear_welcome(stream)) return false;
   }
+  is_connected_ = true;
   return true;
 }
 
@@ -80,7 +81,8 @@ bool SourceConnections::connect(std::uint32_t stream) {
   Fd socket = open(kSetupSilenceLimit, outcome, reason);
   const std::string doing = "connecting to the data port of " + route_.peer;
   if (outcome == Io::kClosed) {
-    return reports_.fail(VMTaskResult::kUnexpectedError, doing + " failed: " + reason);
+    return reports_.fail(VMTaskResult::kUnexpectedError, doing + " failed: " + reason,
+                         pb::Reason::CONNECTION_TIMED_OUT);
   }
   if (!check(outcome, doing)) return false;
   streams_.push_back(
@@ -211,12 +213,15 @@ bool SourceConnections::check(Io outcome, std::uint32_t stream, const std::strin
       return false;
     case Io::kClosed: {
       const std::string refused = refusal(stream);
-      return reports_.fail(VMTaskResult::kUnexpectedError,
-                           refused.empty() ? failed + streams_[stream]->channel.reason() : refused);
+      if (!refused.empty()) return reports_.fail(VMTaskResult::kUnexpectedError, refused);
+      return reports_.fail(
+          VMTaskResult::kUnexpectedError, failed + streams_[stream]->channel.reason(),
+          is_connected_ ? pb::Reason::CONNECTION_RESET : pb::Reason::CONNECTION_TIMED_OUT);
     }
     case Io::kTimedOut:
       return reports_.fail(VMTaskResult::kTimeOutError,
-                           failed + route_.peer + " has stopped receiving");
+                           failed + route_.peer + " has stopped receiving",
+                           is_connected_ ? pb::Reason::OTHER : pb::Reason::CONNECTION_TIMED_OUT);
   }
   return false;
 }

@@ -94,6 +94,7 @@ class SourceConnections {
   SourceSignals& signals_;
   SharedLink& link_;
   SourceReports& reports_;
+  bool is_connected_ = false;  // The target has accepted every stream.
   std::vector<std::unique_ptr<Stream>> streams_;
   std::vector<std::uint32_t> kept_counts_;
 };

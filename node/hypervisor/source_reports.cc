@@ -70,8 +70,8 @@ void SourceReports::say(pb::TransferStatus status) {
   tell(report_of(order_, status));
 }
 
-bool SourceReports::fail(VMTaskResult result, const std::string& message) {
-  tell(failure_report(order_, {result, message}));
+bool SourceReports::fail(VMTaskResult result, const std::string& message, pb::Reason::Code code) {
+  tell(failure_report(order_, {result, message, code}));
   return false;
 }
 

@@ -44,7 +44,8 @@ class SourceReports {
   // The last status, with what has changed since.
   void say_again() { say(status_); }
   // Returns false, as what has failed does.
-  bool fail(VMTaskResult result, const std::string& message);
+  bool fail(VMTaskResult result, const std::string& message,
+            pb::Reason::Code code = pb::Reason::OTHER);
 
   void keep_policy(const PrecopyPolicy& policy, bool is_forced);
   void set_wants_post_copy(bool wanted) { wants_post_copy_ = wanted; }

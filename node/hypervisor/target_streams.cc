@@ -170,7 +170,7 @@ Failure TargetStreams::of_connection(Io outcome, const std::string& reason) cons
     case Io::kAborted:
       return {};
     case Io::kClosed:
-      return {VMTaskResult::kUnexpectedError, what + reason};
+      return {VMTaskResult::kUnexpectedError, what + reason, pb::Reason::CONNECTION_RESET};
     case Io::kTimedOut:
       return {VMTaskResult::kTimeOutError, what + nodes_.source + " has stopped sending"};
   }

@@ -32,6 +32,7 @@ inline std::uint32_t streams_of(const TransferOrder& order) {
 struct Failure {
   VMTaskResult result = VMTaskResult::kUnexpectedError;
   std::string message;  // one sentence
+  pb::Reason::Code code = pb::Reason::OTHER;
 };
 
 // Why a side without descriptors does not begin.
@@ -55,6 +56,7 @@ inline TransferReport failure_report(const TransferOrder& order, const Failure& 
   TransferReport report = report_of(order, pb::TRANSFER_FAILED);
   report.task_result = static_cast<std::uint32_t>(failure.result);
   report.error = failure.message;
+  report.failed_for = failure.code;
   return report;
 }
 

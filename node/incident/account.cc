@@ -46,7 +46,7 @@ void conclude(Account& account, const Evidence& evidence) {
       }));
   account.is_all_clear = evidence.condition == Condition::kRunning && !evidence.may_be_stale &&
                          open == 0 && problems == 0;
-  std::string& text = account.headline;
+  std::string& text = account.findings;
   if (evidence.condition == Condition::kNoQuorum) text = "The cluster has no quorum. ";
   if (evidence.condition == Condition::kStopped) text = "The cluster is stopped. ";
   if (harmful != 0) {
@@ -59,14 +59,15 @@ void conclude(Account& account, const Evidence& evidence) {
             : account.since_ns != 0 ? "No incident is recorded in this period."
                                     : "No incident is recorded.";
   }
+  std::string& outlook = account.outlook;
   if (!down.empty()) {
-    text += " " + vms_and_roles(down) + (down.size() == 1 ? " has" : " have") + " not recovered.";
+    outlook = vms_and_roles(down) + (down.size() == 1 ? " has" : " have") + " not recovered.";
   } else if (problems != 0) {
-    text += " " + counted(problems, "problem") + (problems == 1 ? " remains." : " remain.");
+    outlook = counted(problems, "problem") + (problems == 1 ? " remains." : " remain.");
   } else if (account.is_all_clear) {
-    text += " Nothing is wrong now.";
+    outlook = "Nothing is wrong now.";
   } else if (open != 0 && evidence.condition == Condition::kRunning) {
-    text += " A fault or an operation is still active.";
+    outlook = "A fault or an operation is still active.";
   }
 }
 
@@ -77,7 +78,24 @@ std::int64_t present_of(const Evidence& evidence) {
   return std::max(evidence.now_ns, cluster.wall_ns()) + cluster.passed_ns();
 }
 
-Account account_of(const Evidence& evidence, std::int64_t since_ns) {
+std::vector<std::string> faults_beyond_state(const Evidence& evidence) {
+  const History history(evidence.state);
+  const auto is_down = [&evidence](const auto& victim) {
+    const pb::Node* node = evidence.state.node(victim.first);
+    return node == nullptr || node->state() != pb::NODE_UP;
+  };
+  std::vector<std::string> sentences;
+  for (const Suspect& suspect : suspects_of(evidence, history)) {
+    if (suspect.end <= evidence.now_ns || suspect.stops_cluster) continue;
+    const bool is_shown = !suspect.repeats() && !suspect.victims.empty() &&
+                          suspect.harm != Harm::kStallsVolume &&
+                          std::ranges::all_of(suspect.victims, is_down);
+    if (!is_shown) sentences.push_back(suspect.cause.text);
+  }
+  return sentences;
+}
+
+Account account_of(const Evidence& evidence, std::int64_t since_ns, std::int64_t program_since_ns) {
   Account account;
   account.cluster = evidence.state.cluster().name();
   account.condition = evidence.condition;
@@ -90,7 +108,7 @@ Account account_of(const Evidence& evidence, std::int64_t since_ns) {
   for (const diagnosis::Problem& problem : account.problems)
     worst_causes.emplace(problem.group, problem.cause);
 
-  Inquiry inquiry(evidence);
+  Inquiry inquiry(evidence, program_since_ns);
   for (Draft& draft : inquiry.drafts()) {
     for (Interruption& one : draft.incident.affected) {
       if (one.end_ns == 0 && one.why_still_down.empty())

@@ -41,6 +41,8 @@ struct Cause {
   std::vector<std::uint64_t> faults = {};
   std::string line = {};
   std::string object = {};
+  std::string request_id = {};  // An operator's request has this Request-Id, if it is known.
+  std::vector<std::string> stopped_nodes = {};  // An operator has stopped or turned off these.
 };
 
 // An interval in which a VM, or a role without a VM, did not serve its clients.
@@ -78,17 +80,24 @@ struct Account {
   Condition condition = Condition::kRunning;
   std::int64_t now_ns = 0;
   std::int64_t since_ns = 0;
-  std::string headline;
+  std::string findings;
+  std::string outlook;              // This sentence says what is wrong now. It may be empty.
   bool is_all_clear = false;        // The evidence shows that nothing is wrong now.
   std::vector<Incident> incidents;  // The oldest comes first.
   std::vector<diagnosis::Problem> problems;
   std::vector<std::string> notes;  // These sentences say what the account cannot know.
+
+  std::string headline() const { return outlook.empty() ? findings : findings + " " + outlook; }
 };
 
 // Returns the present on the clock of events. `--since 10m` is this time minus 10 minutes.
 std::int64_t present_of(const Evidence& evidence);
-// Leaves out the incidents that ended before `since_ns`.
-Account account_of(const Evidence& evidence, std::int64_t since_ns = 0);
+// Leaves out the incidents that ended before `since_ns`. From `program_since_ns` on, the operator
+// is called "the program".
+Account account_of(const Evidence& evidence, std::int64_t since_ns = 0,
+                   std::int64_t program_since_ns = kNever);
+// Returns a sentence for each active fault whose effect the cluster database does not show in full.
+std::vector<std::string> faults_beyond_state(const Evidence& evidence);
 
 struct MigrationAccount {
   enum class Outcome : std::uint8_t { kQueued, kRunning, kSucceeded, kFailed, kCanceled };

@@ -95,26 +95,25 @@ Nature nature_of(Action::Kind kind) {
   using enum Action::Kind;
   switch (kind) {
     case kKill:
-      return {Harm::kEndsProcess, "An operator killed @"};
+      return {Harm::kEndsProcess, "% killed @"};
     case kPowerOff:
-      return {Harm::kEndsProcess, "An operator turned off @"};
+      return {Harm::kEndsProcess, "% turned off @"};
     case kFreeze:
-      return {Harm::kFreezes, "An operator froze @"};
+      return {Harm::kFreezes, "% froze @"};
     case kStop:
-      return {Harm::kEndsProcess, "An operator stopped @"};
+      return {Harm::kEndsProcess, "% stopped @"};
     case kRestart:
-      return {Harm::kEndsProcess, "An operator restarted @"};
+      return {Harm::kEndsProcess, "% restarted @"};
     case kStopService:
-      return {Harm::kEndsProcess, "An operator stopped the Cluster service on @"};
+      return {Harm::kEndsProcess, "% stopped the Cluster service on @"};
     case kStopCluster:
-      return {Harm::kEndsProcess, "An operator stopped the cluster"};
+      return {Harm::kEndsProcess, "% stopped the cluster"};
     case kExit:
       return {Harm::kEndsProcess, "The process of @"};
     case kClusterLost:
       return {Harm::kEndsProcess, "All processes of the cluster ended unexpectedly"};
     case kRestore:
-      return {Harm::kEndsProcess,
-              "An operator restored the snapshot @, which was saved at this time"};
+      return {Harm::kEndsProcess, "% restored the snapshot @, which was saved at this time"};
     case kFault:
       break;
   }

@@ -26,7 +26,7 @@ enum class Harm : std::uint8_t {
 
 struct Nature {
   Harm harm;
-  std::string_view sentence;  // "@" stands for the target.
+  std::string_view sentence;  // "@" stands for the target, and a leading "%" for the operator.
 };
 
 Nature nature_of(fault::Effect effect);

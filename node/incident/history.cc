@@ -52,7 +52,8 @@ bool Role::has_lost_outages() const {
          (row == nullptr || row->downtime_ns() + added_downtime(*row, {}) > 0);
 }
 
-History::History(const ClusterState& state) : state_(state) {
+History::History(const ClusterState& state, std::int64_t program_since)
+    : state_(state), program_since_(program_since) {
   for (const auto& [number, row] : state.events()) {
     const Record& event = *events_.emplace_back(row.get());
     if (is(event, "time-advanced")) advances_.push_back(&event);
@@ -66,7 +67,7 @@ History::History(const ClusterState& state) : state_(state) {
     }
     if (is(event, "node-state")) first_states_.emplace(event.node(), &event);
     if (is(event, "node-evicted") ||
-        (is(event, "node-state") && field(event, "reason") == kProcessJoined)) {
+        (is(event, "node-state") && reason_code(event) == Why::PROCESS_JOINED)) {
       joins_[event.node()].push_back(&event);
     }
     add_to_role(event);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "cluster/event/event_record.h"
+#include "cluster/event/reasons.h"
 #include "node/incident/account.h"
 
 namespace failsim::incident {
@@ -49,13 +50,18 @@ struct Role {
 
 class History {
  public:
-  explicit History(const ClusterState& state);
+  explicit History(const ClusterState& state, std::int64_t program_since = kNever);
 
   const ClusterState& state() const { return state_; }
   const Records& events() const { return events_; }
   const std::deque<Role>& roles() const { return roles_; }
   // Returns the role that had this name at that time, or null.
   const Role* role_named(const std::string& name, std::int64_t time) const;
+
+  // Returns "An operator", or "The program" for what a program under test has done.
+  std::string actor(std::int64_t time) const {
+    return time >= program_since_ ? "The program" : "An operator";
+  }
 
   // These convert between plain Unix times and the clock of events, which all other functions use.
   std::int64_t event_time(std::int64_t plain) const;
@@ -88,6 +94,7 @@ class History {
   void index_properties();
 
   const ClusterState& state_;
+  const std::int64_t program_since_;
   Records events_;
   Records advances_;
   std::vector<Duration> passed_;  // Element i is Cluster.passed_ns before advance i.

@@ -48,15 +48,16 @@ void Episodes::mark_unresolved() const {
   }
 }
 
-Inquiry::Inquiry(const Evidence& evidence)
+Inquiry::Inquiry(const Evidence& evidence, std::int64_t program_since)
     : evidence_(evidence),
       state_(evidence.state),
-      history_(state_),
+      history_(state_, program_since),
       blame_(evidence, history_),
       now_(present_of(evidence)) {
   for (const Suspect& suspect : blame_.suspects()) {
     Draft& draft = drafts_.emplace_back();
     draft.suspect = &suspect;
+    draft.named = {&suspect};
     draft.is_planned = suspect.is_graceful;
     draft.may_have_contributed = suspect.is_failpoint;
     draft.incident.cause = suspect.cause;
@@ -73,11 +74,8 @@ Inquiry::Inquiry(const Evidence& evidence)
   // A preemption joins the incident of the VM that needed the memory, so it comes last.
   for (const bool preemptions : {false, true}) {
     for (const Role& vm : history_.roles()) {
-      std::int64_t previous_end = 0;
       for (const pb::Outage& outage : vm.outages) {
-        if ((outage.cause() == pb::Outage::PREEMPTION) == preemptions)
-          follow_outage(vm, outage, previous_end);
-        previous_end = outage.end_ns();
+        if ((outage.cause() == pb::Outage::PREEMPTION) == preemptions) follow_outage(vm, outage);
       }
     }
   }
@@ -89,7 +87,8 @@ Inquiry::Inquiry(const Evidence& evidence)
   for (const auto& [id, node] : state_.nodes()) {
     if (Draft* absent = absences_.at(object_of(id), kNever)) add_hindrances(*absent, id, now_);
   }
-  for (const Episodes* episodes : {&absences_, &drains_, &volumes_}) episodes->mark_unresolved();
+  for (const Episodes* episodes : {&absences_, &drains_, &volumes_, &silences_})
+    episodes->mark_unresolved();
 }
 
 std::string Inquiry::sentence(const Record& event) const {
@@ -98,7 +97,8 @@ std::string Inquiry::sentence(const Record& event) const {
 
 Draft& Inquiry::draft_for(Cause cause, std::int64_t time) {
   constexpr Duration kSameIncident = 60 * kSecond;
-  auto& alike = recent_[cause.text];
+  auto& alike = recent_[cause.request_id + cause.text];
+  if (!cause.request_id.empty() && !alike.empty()) return *alike.begin()->second;
   const auto later = alike.upper_bound(time + kSameIncident);
   if (later != alike.begin()) {
     Draft& known = *std::prev(later)->second;
@@ -117,11 +117,26 @@ Draft& Inquiry::planned(Cause::Kind kind, std::string text, std::int64_t time) {
   return draft;
 }
 
-Draft& Inquiry::requested(const Record& event, std::string text) {
+Draft& Inquiry::requested(const Record& event, const std::string& deed) {
+  return requested_as(event, history_.actor(event.wall_time_ns()) + deed);
+}
+
+Draft& Inquiry::requested_as(const Record& event, std::string sentence) {
+  const std::int64_t time = event.wall_time_ns();
+  // One reset consists of several requests.
   if (event.context().is_reset())
-    return planned(Cause::Kind::kOperator, "An operator reset the cluster.", event.wall_time_ns());
-  return draft_for({Cause::Kind::kOperator, std::move(text), {}, "", event.object()},
-                   event.wall_time_ns());
+    return planned(Cause::Kind::kOperator, history_.actor(time) + " reset the cluster.", time);
+  return draft_for({.kind = Cause::Kind::kOperator,
+                    .text = std::move(sentence),
+                    .object = event.object(),
+                    .request_id = event.context().request_id()},
+                   time);
+}
+
+Draft& Inquiry::planned(const Record& request, const std::string& deed) {
+  Draft& draft = requested(request, deed);
+  draft.is_planned = true;
+  return draft;
 }
 
 Draft& Inquiry::draft_of(const Suspect& suspect) {
@@ -139,15 +154,19 @@ Draft& Inquiry::draft_for(const Verdict& verdict, const std::string& symptom, st
     cause.text = verdict.is_quorum_loss ? "Too many votes were lost:" : "Several faults combined:";
     time = history_.event_time(verdict.causes.back()->start);
   }
-  for (const Suspect* suspect : verdict.causes.empty() ? verdict.candidates : verdict.causes) {
+  const Suspects& named = verdict.causes.empty() ? verdict.candidates : verdict.causes;
+  for (const Suspect* suspect : named) {
     cause.text += " " + suspect->cause.text;
     draft_of(*suspect).may_have_contributed = true;
   }
   for (const Suspect* suspect : verdict.causes) {
     if (suspect->cause.kind == Cause::Kind::kFault) cause.kind = Cause::Kind::kFault;
     std::ranges::copy(suspect->cause.faults, std::back_inserter(cause.faults));
+    std::ranges::copy(suspect->cause.stopped_nodes, std::back_inserter(cause.stopped_nodes));
   }
-  return draft_for(std::move(cause), time);
+  Draft& draft = draft_for(std::move(cause), time);
+  draft.named.insert(named.begin(), named.end());
+  return draft;
 }
 
 FoldedStep& Inquiry::remark(Draft& draft, std::int64_t time, const Remark& remark) {
@@ -189,7 +208,9 @@ void Inquiry::add_interruption(Draft& draft, const Role& role, Interruption inte
   interruption.is_vm = role.is_vm;
   interruption.is_deleted = role.row == nullptr && !state_.core_groups().contains(role.name);
   if (interruption.end_ns == 0 && interruption.kind != kDisconnected) still_down_.insert(&role);
-  draft.incident.start_ns = std::min(draft.incident.start_ns, interruption.start_ns);
+  // A guest's last sign of life is a little older than the fault that stopped it.
+  if (draft.suspect == nullptr || !draft.suspect->stops_guests())
+    draft.incident.start_ns = std::min(draft.incident.start_ns, interruption.start_ns);
   draft.last_ns = std::max({draft.last_ns, interruption.start_ns, interruption.end_ns});
   draft.incident.affected.push_back(std::move(interruption));
 }

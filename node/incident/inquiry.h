@@ -42,6 +42,7 @@ struct FoldedStep {
 struct Draft {
   Incident incident;
   const Suspect* suspect = nullptr;
+  std::set<const Suspect*> named;  // Its cause names these suspects.
   std::int64_t last_ns = 0;
   bool is_planned = false;
   bool has_failure = false;
@@ -83,7 +84,7 @@ struct Job {
 
 class Inquiry {
  public:
-  explicit Inquiry(const Evidence& evidence);
+  explicit Inquiry(const Evidence& evidence, std::int64_t program_since = kNever);
 
   const History& history() const { return history_; }
   std::deque<Draft>& drafts() { return drafts_; }
@@ -92,10 +93,14 @@ class Inquiry {
 
  private:
   // ---- inquiry.cc ----
-  // Returns the latest incident with this cause if it is recent, and otherwise a new one.
+  // Returns the incident of the same request or faults. Without either, it returns the latest
+  // incident with this cause if that is recent. Otherwise, it returns a new one.
   Draft& draft_for(Cause cause, std::int64_t time);
   Draft& planned(Cause::Kind kind, std::string text, std::int64_t time);
-  Draft& requested(const Record& event, std::string text);
+  // `deed` continues a sentence whose subject is the operator, as in " forced quorum."
+  Draft& requested(const Record& event, const std::string& deed);
+  Draft& requested_as(const Record& event, std::string sentence);
+  Draft& planned(const Record& request, const std::string& deed);
   // `symptom` is the sentence that heads the incident if its cause is unknown.
   Draft& draft_for(const Verdict& verdict, const std::string& symptom, std::int64_t time);
   Draft& draft_of(const Suspect& suspect);
@@ -115,11 +120,15 @@ class Inquiry {
   void follow_return(const Record& event);
   void follow_absent_node(const Record& event);
   void add_hindrances(Draft& draft, NodeId node, std::int64_t time);
-  Draft& drain_of(NodeId node, std::int64_t time);
+  Draft& drain_of(const Record& event);
+  // Returns the absence of the node whose loss has caused the event, or null.
+  const Episodes::Episode* absence_behind(const Record& event) const;
+  void follow_silence(const Record& event);
+  Draft& cause_of_silence(NodeId node, std::int64_t from, std::int64_t to);
   void follow_network(const Record& event);
   Draft* broken_network_of(NodeId node, std::int64_t time) const;
   void follow_volume(const Record& event);
-  Draft* incident_of_nodes_in(const std::string& text, std::int64_t time);
+  Draft* incident_of_nodes(const std::vector<std::string>& nodes, std::int64_t time);
   void follow_local_events();
   Draft& cause_of_lost_lease(NodeId node, std::int64_t time);
   std::vector<Setting> heartbeat_settings(const std::string& distance, std::int64_t time) const;
@@ -133,14 +142,15 @@ class Inquiry {
 
   // ---- outage_causes.cc ----
   Draft* outage_at(const Role* vm, std::int64_t time);
-  void follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before);
+  void follow_outage(const Role& vm, const pb::Outage& outage);
   // Returns the loss of the VM's node or of quorum that prolonged a planned outage, or null.
   Draft* failure_during(const Role& vm, const pb::Outage& outage);
   bool may_still_run(const Role& vm, const pb::Outage& outage) const;
-  Draft& cause_of(const Role& vm, pb::Outage& outage);
-  Draft& cause_of_lost_host(const Role& vm, pb::Outage& outage);
+  Draft& cause_of(const Role& vm, const pb::Outage& outage);
+  Draft& cause_of_lost_host(const Role& vm, const pb::Outage& outage);
   Draft& cause_of_blackout(const Role& vm, const pb::Outage& outage);
-  Draft& cause_of_guest_failure(const Role& vm, pb::Outage& outage);
+  Draft& cause_of_page_wait(const Role& vm, const pb::Outage& outage);
+  Draft& cause_of_guest_failure(const Role& vm, const pb::Outage& outage);
   Draft& cause_of_stop(const Role& vm, const pb::Outage& outage);
   std::int64_t end_of(const pb::Outage& outage) const {
     return outage.end_ns() != 0 ? outage.end_ns() : now_;
@@ -182,17 +192,19 @@ class Inquiry {
   const Blame blame_;
   const std::int64_t now_;
   std::deque<Draft> drafts_;  // The first ones are those of the suspects, in order.
-  // The other ones are indexed by the text of their cause, and then by time.
+  // The other ones are indexed by their cause, and then by time.
   std::map<std::string, std::map<std::int64_t, Draft*>> recent_;
   Episodes absences_;
   Episodes drains_;
   Episodes networks_;  // The objects are networks, interfaces and disconnected VMs.
   Episodes volumes_;
+  Episodes silences_;          // The objects are nodes to which storage does not answer.
   Episodes failed_resources_;  // The objects are their roles.
   // The outages of each VM are indexed by their start.
   std::map<const Role*, std::map<std::int64_t, Episodes::Episode>> outages_;
   std::map<NodeId, std::int64_t> up_since_;
   std::map<NodeId, std::int64_t> quarantined_at_;
+  std::map<NodeId, Records> pauses_;
   std::map<std::string, Records> resource_settings_;
   std::map<TaskId, Job> jobs_;
   std::set<const Role*> still_down_;

@@ -132,7 +132,7 @@ json::object to_json(const Account& account) {
           {"now", time_or_null(account.now_ns)},
           {"now_ms", account.now_ns / kMillisecond},
           {"since", time_or_null(account.since_ns)},
-          {"headline", account.headline},
+          {"headline", account.headline()},
           {"all_clear", account.is_all_clear},
           {"incidents", std::move(incidents)},
           {"problems", folded_problems(account.problems)},

@@ -5,6 +5,7 @@
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/outages.h"
 #include "cluster/vm/task_result.h"
 #include "node/incident/phrases.h"
 #include "node/incident/summary.h"
@@ -43,7 +44,7 @@ std::vector<Setting> settings_of_phase(const History& history, const pb::Migrati
                                        const Record& event) {
   const std::int64_t time = event.wall_time_ns();
   const pb::MigrationParameters& given = job.parameters();
-  if (field(event, "detail").ends_with("(MaximumParallelMigrations)."))
+  if (reason_code(event) == Why::MIGRATION_LIMIT)
     return {history.setting("MaximumParallelMigrations", time)};
   if (is(event, "migration-failed") && given.timeout_ns() != 0 &&
       job.statistics().total_ns() >= given.timeout_ns()) {
@@ -162,7 +163,8 @@ Result<MigrationAccount> migration_account_of(const Evidence& evidence, const st
                              account.outcome == Outcome::kFailed;
       if (one.job != task.id() && !is_during) continue;
       account.affected.push_back(one);
-      account.downtime += (one.end_ns != 0 ? one.end_ns : account.now_ns) - one.start_ns;
+      if (one.restarted || one.kind != kOutageCauseNames[pb::Outage::PAGE_WAIT])
+        account.downtime += (one.end_ns != 0 ? one.end_ns : account.now_ns) - one.start_ns;
       is_involved = true;
     }
     if (is_involved && has_events && draft.suspect != nullptr && &draft != job->second.origin) {

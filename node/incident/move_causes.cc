@@ -15,7 +15,10 @@ Draft& Inquiry::origin_of_move(const Role& role, const Record& event) {
     case pb::TRIGGER_MOVE:
       if (event.context().is_reset()) return requested(event, "");
       if (event.context().is_requested() || !event.kind().ends_with("-moves")) {
-        return planned(Cause::Kind::kOperator, "An operator requested a move.", time);
+        // Without the ID of their requests, moves that are close in time share an incident.
+        const bool is_known = !event.context().request_id().empty();
+        return planned(event,
+                       is_known ? " requested a move of " + role.name + "." : " requested a move.");
       }
       break;
     case pb::TRIGGER_DRAIN:
@@ -90,7 +93,7 @@ void Inquiry::follow_job(TaskId id, Job& job) {
     const std::int64_t time = event->wall_time_ns();
     if (is(*event, "migration-failed")) report = event;
     has_ended = has_ended || is(*event, "task");
-    if (is(*event, "queued") && field(*event, "detail").ends_with("(MaximumParallelMigrations).")) {
+    if (is(*event, "queued") && reason_code(*event) == Why::MIGRATION_LIMIT) {
       remark(*job.origin, *event,
              {"@ waited in the migration queue.",
               vm,
@@ -134,9 +137,16 @@ Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {
   if (result == VMTaskResult::kCancelled) {
     if (const Verdict point = blame_.for_cancel(time); !point.causes.empty())
       return draft_for(point, "", time);
-    Draft& draft = requested(end, "An operator canceled the " + migration + ".");
-    draft.is_planned = true;
-    return draft;
+    return planned(end, " canceled the " + migration + ".");
+  }
+  const bool is_target_paused = std::ranges::any_of(
+      job.events, [](const Record* event) { return reason_code(*event) == Why::TARGET_PAUSED; });
+  if (const auto pauses = between(pauses_[job.link.second], start, time);
+      is_target_paused && !pauses.empty()) {
+    const Record& pause = *pauses.back();
+    return event_field(pause, "drain").flag()
+               ? drain_of(pause)
+               : requested(pause, " paused " + name_of(pause.node()) + ".");
   }
   const bool is_slow = result == VMTaskResult::kTimeOutError;
   const std::int64_t lately =
@@ -147,11 +157,14 @@ Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {
   }
   const bool has_failed_check = std::ranges::any_of(
       job.events, [](const Record* event) { return !field(*event, "check").empty(); });
+  if (Draft* silence = silences_.at(object_of(job.link.second), time);
+      silence != nullptr && has_failed_check)
+    return *silence;
   if (has_failed_check || time == start)
     return draft_for(
         {Cause::Kind::kCluster, "The " + migration + " did not pass the cluster's checks."}, time);
   if (end.context().is_requested())
-    return requested(end, "An operator's request ended the " + migration + ".");
+    return requested(end, "'s request ended the " + migration + ".");
   Verdict verdict =
       blame_.for_harm(Harm::kCrashesGuest, kNoNode, job.vm, blame_.before(lately, kSecond), time);
   if (verdict.is_empty() && result == VMTaskResult::kOutOfMemoryError) {
@@ -172,9 +185,10 @@ Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {
     if (verdict.is_empty() && waited_for_leader) verdict = blame_.for_silence(node, lately, time);
   }
   // The job may have ended because its guest was already lost.
-  for (pb::Outage outage : job.vm->outages) {
+  for (const pb::Outage& outage : job.vm->outages) {
     if (verdict.is_empty() && outage.cause() != pb::Outage::LIVE_MIGRATION &&
-        !outage.resumed_in_place() && outage.start_ns() <= time && time <= end_of(outage))
+        outage.cause() != pb::Outage::PAGE_WAIT && !outage.resumed_in_place() &&
+        outage.start_ns() <= time && time <= end_of(outage))
       return cause_of(*job.vm, outage);
   }
   const bool is_diverging = std::ranges::any_of(

@@ -11,12 +11,14 @@ void Inquiry::follow_infrastructure(const Record& event) {
   if (event.context().is_reset()) requested(event, "").last_ns = time;
   if (event.context().is_cold_start()) cold_starts_.push_back(&event);
   if (is(event, "node-state")) {
+    silences_.end(object_of(event.node()), time);
     if (field(event, "from") == "Up") describe_departure(follow_departure(event), event);
     if (field(event, "to") == "Up") follow_return(event);
   } else if (is(event, "node-paused")) {
-    if (event_field(event, "drain").flag()) drain_of(event.node(), time);
+    pauses_[event.node()].push_back(&event);
+    if (event_field(event, "drain").flag()) drain_of(event);
   } else if (is(event, "drain-ended")) {
-    quote(drain_of(event.node(), time), event);
+    quote(drain_of(event), event);
     drains_.end(object_of(event.node()), time);
   } else if (is(event, "node-resumed")) {
     const Episodes::Episode* drain = drains_.latest(object_of(event.node()), time);
@@ -24,15 +26,17 @@ void Inquiry::follow_infrastructure(const Record& event) {
       quote(*drain->draft, event);
   } else if ((event.context().trigger() == pb::TRIGGER_DRAIN && kind.ends_with("-moves")) ||
              is(event, "group-cannot-leave")) {
-    drain_of(event.node(), time);  // The drain of a node that was paused has no event of its own.
+    drain_of(event);  // The drain of a node that was paused has no event of its own.
   } else if (kind.starts_with("node-")) {
     follow_absent_node(event);
   } else if (kind.starts_with("interface-") || kind.starts_with("network-")) {
     follow_network(event);
   } else if (event.object().starts_with("volume/")) {
     follow_volume(event);
+  } else if (is(event, "storage-silent") || is(event, "storage-silence-ended")) {
+    follow_silence(event);
   } else if (is(event, "quorum-forced")) {
-    quote(requested(event, "An operator forced quorum."), event);
+    quote(requested(event, " forced quorum."), event);
   } else if (is(event, "witness-unreachable")) {
     Verdict verdict;
     for (const NodeId witness : kWitnesses) {
@@ -53,8 +57,9 @@ Draft& Inquiry::follow_departure(const Record& event) {
   const NodeId node = event.node();
   const std::int64_t time = event.wall_time_ns();
   const Duration detection = history_.detection_time(time);
-  const std::string reason = field(event, "reason");
-  const bool is_dead = context.is_dead() || reason == kProcessJoined || reason == kProcessDead;
+  const Why::Code reason = reason_code(event);
+  const bool is_dead =
+      context.is_dead() || reason == Why::PROCESS_JOINED || reason == Why::PROCESS_DEAD;
   const std::int64_t seen = context.last_seen_ns() == 0
                                 ? time
                                 : std::min(history_.event_time(context.last_seen_ns()), time);
@@ -67,15 +72,15 @@ Draft& Inquiry::follow_departure(const Record& event) {
   Verdict verdict =
       is_dead ? blame_.for_exit(node, from, time) : blame_.for_silence(node, from, time);
   if (verdict.is_empty() && !is_dead) {
-    verdict = reason.starts_with(kSilentFor) ? blame_.for_lost_quorum(from)
-                                             : blame_.for_lost_lease(node, time);
+    verdict = reason == Why::HEARTBEATS_MISSED ? blame_.for_lost_quorum(from)
+                                               : blame_.for_lost_lease(node, time);
   }
   const std::string name = subject_of(event);
   Draft* draft = nullptr;
-  if (reason == "it is evicted") {
-    draft = &planned(Cause::Kind::kOperator, "An operator evicted " + name + ".", time);
-  } else if (verdict.is_empty() && reason == kQuorumWasForced) {
-    draft = &requested(event, "An operator forced quorum.");
+  if (reason == Why::EVICTED) {
+    draft = &planned(event, " evicted " + name + ".");
+  } else if (verdict.is_empty() && reason == Why::QUORUM_FORCED) {
+    draft = &requested(event, " forced quorum.");
   } else if (verdict.is_empty() && context.has_left()) {
     draft = &planned(Cause::Kind::kOperator, name + " was asked to stop.", since);
   } else {
@@ -107,7 +112,7 @@ std::vector<Setting> Inquiry::lease_settings(std::int64_t time) const {
 void Inquiry::describe_departure(Draft& draft, const Record& event) {
   if (field(event, "to") == "Up") return;
   const std::int64_t time = event.wall_time_ns();
-  const std::string reason = field(event, "reason");
+  const Why reason = reason_of(event);
   if (event.context().has_left())
     return remark(draft, event, {"@ left the cluster.", event.object()});
   if (event.context().is_dead()) {
@@ -122,9 +127,9 @@ void Inquiry::describe_departure(Draft& draft, const Record& event) {
     if (distance == "SameSubnet" && is_across &&
         limit == history_.detection_time("CrossSite", time))
       continue;
-    if (!reason.ends_with(" " + std::to_string(limit / kMillisecond) + " ms")) continue;
+    if (reason.time_ns() != limit) continue;
     std::vector<Setting> settings = heartbeat_settings(distance, time);
-    if (!reason.starts_with(kSilentFor)) return quote(draft, event, std::move(settings));
+    if (reason.code() != Why::HEARTBEATS_MISSED) return quote(draft, event, std::move(settings));
     const pb::EventRecord* next = state_.events().contains(event.number() + 1)
                                       ? state_.events().find(event.number() + 1)->second.get()
                                       : &event;
@@ -134,7 +139,7 @@ void Inquiry::describe_departure(Draft& draft, const Record& event) {
         {"@ missed # heartbeats and [was|were] " + outcome, event.object(), std::move(settings),
          std::to_string(history_.cluster_value(distance + "Threshold", time))});
   }
-  if (!reason.starts_with(kCutOffFrom)) return quote(draft, event);
+  if (reason.code() != Why::CUT_OFF) return quote(draft, event);
   quote(draft, event, {history_.setting("ClusSvcRegroupPruningTimeout", time)});
 }
 
@@ -145,7 +150,7 @@ void Inquiry::follow_return(const Record& event) {
   Draft* draft = absences_.end(object_of(node), time);
   if (draft == nullptr) return;
   add_hindrances(*draft, node, time);
-  const bool has_restarted = field(event, "reason") == kProcessJoined;
+  const bool has_restarted = reason_code(event) == Why::PROCESS_JOINED;
   Remark back{has_restarted ? "@ started again and joined the cluster."
                             : "@ [was|were] reachable again and rejoined the cluster.",
               event.object()};
@@ -170,7 +175,7 @@ void Inquiry::add_hindrances(Draft& draft, NodeId node, std::int64_t time) {
                          other->harm == Harm::kFreezes || other->harm == Harm::kDisconnects;
     const std::int64_t start = history_.event_time(other->start);
     if (!hinders || start >= time || !other->affects(node, history_.plain_time(since) + 1) ||
-        draft.incident.cause.text.find(other->cause.text) != std::string::npos) {
+        draft.named.contains(other)) {
       continue;
     }
     draft_of(*other).may_have_contributed = true;
@@ -198,7 +203,7 @@ void Inquiry::follow_absent_node(const Record& event) {
              history_.setting("QuarantineDuration", time)}});
   }
   if (draft == nullptr) return;
-  if (is(event, "node-not-isolated") && field(event, "reason") == kIsolationExpired) {
+  if (is(event, "node-not-isolated") && reason_code(event) == Why::ISOLATION_EXPIRED) {
     remark(*draft, event,
            {"@ did not return in time, so the isolation ended.",
             node,
@@ -210,17 +215,53 @@ void Inquiry::follow_absent_node(const Record& event) {
   if (is(event, "node-evicted")) absences_.end(node, time);
 }
 
-Draft& Inquiry::drain_of(NodeId node, std::int64_t time) {
+Draft& Inquiry::drain_of(const Record& event) {
+  const NodeId node = event.node();
+  const std::int64_t time = event.wall_time_ns();
   if (Draft* known = drains_.at(object_of(node), time)) return *known;
-  // A node that is stopped as soon as its drain ends was drained for that stop.
+  // Only the event that pauses a node says whether it does so for a stop, and an older one does
+  // not. A node that is stopped as soon as such a drain ends was drained for that stop.
+  const bool is_of_its_own = is(event, "node-paused") && !event.context().request_id().empty() &&
+                             !event.context().is_for_shutdown();
   const std::int64_t end = std::min(history_.next_drain_end(node, time), now_);
-  const Verdict stop = blame_.for_exit(node, time, end + kSecond);
-  Draft& draft =
-      !stop.causes.empty() && stop.causes.front()->is_graceful
-          ? draft_of(*stop.causes.front())
-          : planned(Cause::Kind::kOperator, "An operator drained " + name_of(node) + ".", time);
+  const Verdict stop = is_of_its_own ? Verdict() : blame_.for_exit(node, time, end + kSecond);
+  const bool is_for_stop = !stop.causes.empty() && stop.causes.front()->is_graceful;
+  Draft& draft = is_for_stop ? draft_of(*stop.causes.front())
+                             : planned(event, " drained " + name_of(node) + ".");
+  if (!is_for_stop && !event.context().is_reset()) draft.incident.cause.object = object_of(node);
+  draft.incident.start_ns = std::min(draft.incident.start_ns, time);
   drains_.begin(object_of(node), time, draft);
   return draft;
+}
+
+const Episodes::Episode* Inquiry::absence_behind(const Record& event) const {
+  if (const auto loss = state_.events().find(event.context().caused_by());
+      loss != state_.events().end()) {
+    return absences_.latest(object_of(loss->second->node()), loss->second->wall_time_ns());
+  }
+  return reason_code(event) == Why::OWNER_GONE
+             ? absences_.latest("node/" + field(event, "from"), event.wall_time_ns())
+             : nullptr;
+}
+
+Draft& Inquiry::cause_of_silence(NodeId node, std::int64_t from, std::int64_t to) {
+  Verdict verdict = blame_.for_harm(Harm::kStallsVolume, node, nullptr, from, to);
+  if (verdict.is_empty()) verdict = blame_.for_silence(node, from, to);
+  return draft_for(verdict, "Shared storage did not answer.", from);
+}
+
+void Inquiry::follow_silence(const Record& event) {
+  const std::int64_t time = event.wall_time_ns();
+  const std::string node = object_of(event.node());
+  if (is(event, "storage-silence-ended")) {
+    if (Draft* draft = silences_.end(node, time)) quote(*draft, event);
+    return;
+  }
+  const std::int64_t since =
+      time - static_cast<Duration>(event_field(event, "for_ms").number()) * kMillisecond;
+  Draft& draft = cause_of_silence(event.node(), since, time);
+  silences_.begin(node, since, draft);
+  quote(draft, event, {history_.setting("GuestWaitThreshold", time)});
 }
 
 void Inquiry::follow_network(const Record& event) {
@@ -252,18 +293,15 @@ Draft* Inquiry::broken_network_of(NodeId node, std::int64_t time) const {
   return nullptr;
 }
 
-// Returns the latest departure or drain of the nodes that a reason names.
-Draft* Inquiry::incident_of_nodes_in(const std::string& text, std::int64_t time) {
+// Returns the latest departure or drain of these nodes.
+Draft* Inquiry::incident_of_nodes(const std::vector<std::string>& nodes, std::int64_t time) {
   const Episodes::Episode* latest = nullptr;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find_first_of(" ,", begin), text.size());
+  for (const std::string& node : nodes) {
     for (const Episodes* episodes : {&drains_, &absences_}) {
-      const Episodes::Episode* episode =
-          episodes->latest("node/" + text.substr(begin, end - begin), time);
+      const Episodes::Episode* episode = episodes->latest("node/" + node, time);
       if (episode != nullptr && (latest == nullptr || episode->from > latest->from))
         latest = episode;
     }
-    begin = end + 1;
   }
   return latest == nullptr ? nullptr : latest->draft;
 }
@@ -276,7 +314,7 @@ void Inquiry::follow_volume(const Record& event) {
     if (Draft* draft = volumes_.end(field(event, "from"), time)) volumes_.begin(name, time, *draft);
   }
   if (has_fields(event, {"of"})) {
-    if (Draft* draft = incident_of_nodes_in(field(event, "of"), time)) quote(*draft, event);
+    if (Draft* draft = incident_of_nodes({field(event, "of")}, time)) quote(*draft, event);
   }
   if (!is(event, "volume-state")) return;
   if (field(event, "to").starts_with("Active")) {
@@ -290,17 +328,16 @@ void Inquiry::follow_volume(const Record& event) {
   }
   Draft* draft = volumes_.at(name, kNever);
   if (draft == nullptr) {
-    const std::string reason = field(event, "reason");
-    if (reason.find("reach") == std::string::npos) draft = incident_of_nodes_in(reason, time);
-    if (reason.starts_with("CsvBalancer") || reason.ends_with("affinity rule")) {
+    const Why reason = reason_of(event);
+    draft = incident_of_nodes({reason.nodes().begin(), reason.nodes().end()}, time);
+    if (reason.code() == Why::VOLUMES_BALANCED || reason.code() == Why::VOLUME_FOLLOWS_GROUP) {
       draft =
           &planned(Cause::Kind::kCluster, "The cluster moved the coordinators of volumes.", time);
     }
     if (draft == nullptr && event.context().is_requested()) {
       draft = field(event, "to") == "Paused"
-                  ? &planned(Cause::Kind::kOperator,
-                             "An operator made " + name + " change its coordinator node.", time)
-                  : &requested(event, "An operator made " + name + " unavailable.");
+                  ? &planned(event, " made " + name + " change its coordinator node.")
+                  : &requested(event, " made " + name + " unavailable.");
     }
     if (draft == nullptr) draft = &draft_for(Verdict(), name + " became unusable.", time);
     volumes_.begin(name, time, *draft);

@@ -1,4 +1,5 @@
-// Gives each stored outage to an incident, and corrects an estimated start where the evidence can.
+// Gives each stored outage to an incident. Its times stay as they are stored, so that every view
+// shows the same length.
 #include <algorithm>
 #include <iterator>
 
@@ -10,11 +11,11 @@
 
 namespace failsim::incident {
 
-void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_before) {
+void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
   Draft& origin = cause_of(vm, outage);
   Draft* const failure = origin.is_planned ? failure_during(vm, outage) : nullptr;
   Draft& draft = failure != nullptr ? *failure : origin;
-  const std::int64_t start = std::min(std::max(outage.start_ns(), not_before), end_of(outage));
+  const std::int64_t start = std::min(outage.start_ns(), end_of(outage));
   outages_[&vm][start] = {start, outage.end_ns() != 0 ? outage.end_ns() : kNever, &draft};
   Interruption interruption{vm.name,
                             true,
@@ -39,6 +40,13 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
     remark(draft, start,
            {"@ stopped running, because the lease of # expired.", vm.object(),
             lease_settings(start), interruption.from});
+  } else if (outage.is_wait()) {
+    remark(draft, start,
+           {outage.cause() == pb::Outage::PAGE_WAIT ? "@ began to wait for pages on #."
+                                                    : "@ began to wait for disk writes on #.",
+            vm.object(),
+            {},
+            interruption.from});
   } else if (outage.cause() == pb::Outage::STORAGE && outage.volume().empty()) {
     remark(draft, start,
            {"@ [was|were] paused, because # lost access to shared storage.",
@@ -51,7 +59,7 @@ void Inquiry::follow_outage(const Role& vm, pb::Outage outage, std::int64_t not_
   // A lasting fault may also have caused the outages that are gone. One upper bound stands for
   // them.
   const Suspect* suspect = draft.suspect;
-  if (not_before == 0 && vm.has_lost_outages() && suspect != nullptr &&
+  if (&outage == &vm.outages.front() && vm.has_lost_outages() && suspect != nullptr &&
       (suspect->repeats() || suspect->harm == Harm::kSlows) &&
       history_.event_time(suspect->start) < start) {
     Interruption earlier = interruption;
@@ -74,8 +82,8 @@ Draft* Inquiry::failure_during(const Role& vm, const pb::Outage& outage) {
   const Episodes::Episode* absence =
       stays ? absences_.first_within(object_of(outage.guest().node()), start, end) : nullptr;
   for (const Record* event : between(vm.events, start, end)) {
-    if (is(*event, "owner") && field(*event, "reason").starts_with(kOwnerGone))
-      absence = absences_.latest("node/" + field(*event, "from"), event->wall_time_ns());
+    if (is(*event, "owner") && reason_code(*event) == Why::OWNER_GONE)
+      absence = absence_behind(*event);
   }
   if (absence != nullptr && !absence->draft->is_planned) return absence->draft;
   for (const Suspect* suspect : blame_.active(start, end)) {
@@ -106,7 +114,7 @@ Draft* Inquiry::outage_at(const Role* vm, std::int64_t time) {
              : nullptr;
 }
 
-Draft& Inquiry::cause_of(const Role& vm, pb::Outage& outage) {
+Draft& Inquiry::cause_of(const Role& vm, const pb::Outage& outage) {
   const NodeId node = outage.guest().node();
   const std::int64_t start = outage.start_ns();
   switch (outage.cause()) {
@@ -115,7 +123,13 @@ Draft& Inquiry::cause_of(const Role& vm, pb::Outage& outage) {
     case pb::Outage::HOST_FROZEN:
       return draft_for(blame_.for_freeze(node, start, end_of(outage)),
                        name_of(node) + " did not run its guests for a while.", start);
+    case pb::Outage::PAGE_WAIT:
+      return cause_of_page_wait(vm, outage);
     case pb::Outage::STORAGE:
+      if (outage.is_wait()) {
+        const auto* silence = silences_.first_within(object_of(node), start, end_of(outage));
+        return silence != nullptr ? *silence->draft : cause_of_silence(node, start, end_of(outage));
+      }
       if (outage.volume().empty()) return cause_of_lost_lease(node, start);
       if (Draft* draft = volumes_.at(outage.volume(), start)) return *draft;
       return draft_for(Verdict(), outage.volume() + " became unusable.", start);
@@ -140,7 +154,7 @@ std::int64_t Inquiry::end_of_lease(std::int64_t time) const {
   return history_.event_time(history_.plain_time(time) + length - margin);
 }
 
-Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
+Draft& Inquiry::cause_of_lost_host(const Role& vm, const pb::Outage& outage) {
   const NodeId node = outage.guest().node();
   const std::int64_t start = outage.start_ns();
   const Episodes::Episode* absence =
@@ -149,9 +163,9 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
   if (absence == nullptr && !outage.restarted()) {
     for (const Record* event : between(vm.events, start, end_of(outage))) {
       if (!is(*event, "migrated")) continue;
-      outage.set_cause(pb::Outage::LIVE_MIGRATION);
-      outage.set_job(event_field(*event, "job_id").number());
-      return cause_of_blackout(vm, outage);
+      pb::Outage blackout = outage;
+      blackout.set_job(event_field(*event, "job_id").number());
+      return cause_of_blackout(vm, blackout);
     }
   }
   Draft& draft = absence != nullptr ? *absence->draft
@@ -165,33 +179,26 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, pb::Outage& outage) {
   if (const Verdict quorum = blame_.for_lost_quorum(struck - 1);
       !quorum.causes.empty() && !is_unclustered) {
     const std::int64_t stopped = end_of_lease(history_.event_time(quorum.causes.back()->start));
-    if (stopped < struck) {
-      outage.set_start_ns(stopped);
-      outage.set_is_estimate(true);
-      return draft_for(quorum, "", stopped);
-    }
+    if (stopped < struck) return draft_for(quorum, "", stopped);
   }
   for (const Suspect* other : blame_.active(struck, struck)) {
     if (other->start >= suspect->start || !other->affects(node, suspect->start)) continue;
     if (other->harm == Harm::kDisconnects) return draft;
-    if (other->harm == Harm::kFreezes && other->stops_guests()) {
-      outage.set_start_ns(history_.event_time(other->start));
-      return draft_of(*other);
-    }
-  }
-  if (struck > end_of(outage) || (!outage.is_estimate() && start < struck)) return draft;
-  if (suspect->stops_guests() && suspect->victims.contains(node)) {
-    outage.set_start_ns(struck);
-    outage.set_is_estimate(false);
-  } else if (outage.is_estimate() &&
-             (suspect->harm == Harm::kSlows || suspect->harm == Harm::kDisconnects) &&
-             end_of_lease(struck) < start) {
-    // A node may still be heard after its lease has ended.
-    outage.set_start_ns(end_of_lease(struck));
-  } else {
-    outage.set_start_ns(std::max(start, history_.event_time(suspect->earliest)));
+    if (other->harm == Harm::kFreezes && other->stops_guests()) return draft_of(*other);
   }
   return draft;
+}
+
+Draft& Inquiry::cause_of_page_wait(const Role& vm, const pb::Outage& outage) {
+  const std::int64_t start = outage.start_ns();
+  const auto found = jobs_.find(outage.job());
+  if (found == jobs_.end()) return cause_of_blackout(vm, outage);
+  const Job& job = found->second;
+  if (job.failure != nullptr) return *job.failure;
+  const Verdict verdict = blame_.for_transfer(job.link, vm, true, start, end_of(outage));
+  if (!verdict.is_empty()) return draft_for(verdict, "The pages of a post-copy were late.", start);
+  job.origin->has_failure = true;
+  return *job.origin;
 }
 
 Draft& Inquiry::cause_of_blackout(const Role& vm, const pb::Outage& outage) {
@@ -226,39 +233,36 @@ Draft& Inquiry::cause_of_blackout(const Role& vm, const pb::Outage& outage) {
              : draft_for(verdict, "The blackout of a live migration exceeded its limit.", start);
 }
 
-Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
+Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage) {
   const NodeId node = outage.guest().node();
   const std::int64_t start = outage.start_ns();
   const Duration detection = history_.detection_time(start);
   const auto during = between(vm.events, start, end_of(outage));
-  const auto report_of = [&during](std::string_view phrase) -> const Record* {
-    const auto found = std::ranges::find_if(during, [phrase](const Record* event) {
-      return field(*event, "reason").find(phrase) != std::string::npos;
-    });
+  const auto report_of = [&during](Why::Code code) -> const Record* {
+    const auto found = std::ranges::find_if(
+        during, [code](const Record* event) { return reason_code(*event) == code; });
     return found == during.end() ? nullptr : *found;
   };
   if (!during.empty() && during.front()->wall_time_ns() == start &&
       during.front()->context().is_requested() &&
       blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, start, start).is_empty()) {
     const Record& event = *during.front();
-    return requested(
-        event, is(event, "guest") ? sentence(event) : "An operator made " + vm.name + " fail.");
+    return is(event, "guest") ? requested_as(event, sentence(event))
+                              : requested(event, " made " + vm.name + " fail.");
   }
-  if (report_of("(CheckApplicationHealth)") != nullptr) {
+  if (report_of(Why::APPLICATION_FAILED) != nullptr) {
     const auto earlier = between(vm.events, 0, start);
     const auto failed = std::find_if(earlier.rbegin(), earlier.rend(), [](const Record* event) {
       return field(*event, "does") == "fail-application";
     });
-    if (failed != earlier.rend()) return requested(**failed, sentence(**failed));
+    if (failed != earlier.rend()) return requested_as(**failed, sentence(**failed));
   }
-  if (const Record* report = report_of("lost quorum"); outage.is_estimate() && report != nullptr) {
+  if (const Record* report = report_of(Why::GUEST_LOST_QUORUM);
+      outage.is_estimate() && report != nullptr) {
     // The cluster learns of this only when quorum returns, and the node measures it even later.
-    outage.set_cause(pb::Outage::LEASE_EXPIRED);
-    const std::int64_t without_quorum =
-        blame_.before(report->wall_time_ns(), history_.lease_length(start) / 2 + detection / 2);
-    Draft& draft = cause_of_lost_lease(node, without_quorum);
-    outage.set_start_ns(std::min(start, end_of_lease(draft.incident.start_ns)));
-    return draft;
+    return cause_of_lost_lease(
+        node,
+        blame_.before(report->wall_time_ns(), history_.lease_length(start) / 2 + detection / 2));
   }
   // Below functional level 14, an estimate begins only after the restart delay.
   const auto delay =
@@ -270,10 +274,7 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, pb::Outage& outage) {
       outage.is_estimate() ? blame_.before(start, delay + 2 * detection + kSecond) : start;
   const Verdict crash = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from,
                                         std::min(start + kSecond, end_of(outage)));
-  if (!crash.causes.empty()) {
-    outage.set_start_ns(std::min(start, history_.event_time(crash.causes.front()->start)));
-    return draft_of(*crash.causes.front());
-  }
+  if (!crash.causes.empty()) return draft_of(*crash.causes.front());
   if (const auto job = jobs_.find(outage.job());
       job != jobs_.end() && job->second.failure != nullptr)
     return *job->second.failure;
@@ -299,9 +300,8 @@ Draft& Inquiry::cause_of_stop(const Role& vm, const pb::Outage& outage) {
     }
     if (!event->context().is_requested()) continue;
     if (outage.cause() == pb::Outage::OFFLINE_MOVE) return origin_of_move(vm, *event);
-    if (blame_.for_exit(node, start, start).causes.empty()) {
-      return planned(Cause::Kind::kOperator, "An operator restarted " + vm.name + ".", start);
-    }
+    if (blame_.for_exit(node, start, start).causes.empty())
+      return planned(*event, " restarted " + vm.name + ".");
   }
   return draft_for(blame_.for_exit(node, start, start), "VMs were stopped.", start);
 }

@@ -13,13 +13,13 @@ Draft* Inquiry::cause_of_lost_resource(const Role& role, const Record& event, co
   const std::string resource = subject_of(event);
   if (field(event, "to") == "Failed") {
     if (event.context().is_requested())
-      return &requested(event, "An operator made the resource " + resource + " fail.");
-    if (field(event, "reason").starts_with("It has no network")) {
+      return &requested(event, " made the resource " + resource + " fail.");
+    if (reason_code(event) == Why::NO_NETWORK) {
       if (Draft* draft = broken_network_of(event.node(), time)) return draft;
     } else if (const auto set = between(resource_settings_[event.object()], 0, time);
                !set.empty() && field(*set.back(), "value") != "0") {
-      return &requested(*set.back(), "An operator set " + field(*set.back(), "name") +
-                                         " of the resource " + resource + ".");
+      return &requested(
+          *set.back(), " set " + field(*set.back(), "name") + " of the resource " + resource + ".");
     }
     return &draft_for(Verdict(), "The resource " + resource + " failed.", time);
   }

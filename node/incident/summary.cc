@@ -66,6 +66,8 @@ std::string_view outcome_of(const Interruption& one) {
   if (one.why_still_down == kMayStillRun) return "@ [has|have] been unmonitored for #.";
   if (one.end_ns == 0) return "@ [is|are] still down after #.";
   if (one.restarted) return "@ restarted after #.";
+  if (one.kind == kOutageCauseNames[pb::Outage::PAGE_WAIT])
+    return "@ stalled for #, waiting for pages.";
   if (one.to.empty())
     return one.is_deleted ? "@ [was|were] down for #, and [has|have] since been deleted."
                           : "@ [was|were] down for #.";
@@ -203,10 +205,6 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
                                       ? "It may have contributed to another incident."
                                   : incident.end_ns == 0 ? "No outage has been traced to it so far."
                                                          : "No outage was traced to it.");
-  }
-  if (draft.suspect != nullptr && draft.suspect->harm == Harm::kStallsVolume) {
-    incident.summary.emplace_back(
-        "Guests had to wait for their disk writes, which does not count as an outage.");
   }
   if (is_active && incident.cause.kind == Cause::Kind::kFault)
     incident.summary.emplace_back("The fault is still active.");

@@ -59,6 +59,10 @@ class SuspectBuilder {
     suspect_.cause.kind =
         kind == kExit || kind == kClusterLost ? Cause::Kind::kUnknown : Cause::Kind::kOperator;
     target_ = kind == kRestore ? action_.line : listed(action_.nodes);
+    if (kind != kFreeze && suspect_.cause.kind == Cause::Kind::kOperator) {
+      for (const NodeId node : action_.nodes)
+        suspect_.cause.stopped_nodes.push_back(names_.node(node));
+    }
     if (suspect_.stops_cluster) action_.nodes = members_;
     if (std::erase(action_.nodes, fault::kVolumeEnd) != 0) {
       target_ = "the Cluster Shared Volume";
@@ -226,6 +230,8 @@ class SuspectBuilder {
   void describe() {
     Cause& cause = suspect_.cause;
     cause.text = nature_.sentence;
+    if (cause.text.starts_with('%'))
+      cause.text.replace(0, 1, history_.actor(history_.event_time(suspect_.start)));
     if (const std::size_t at = cause.text.find('@'); at != std::string::npos)
       cause.text.replace(at, 1, target_);
     if (suspect_.network != 0) cause.text += " on " + names_.network(suspect_.network);

@@ -129,8 +129,9 @@ std::string account_text(const boost::json::object& account, Duration utc_offset
   std::string text = std::string(account.at("headline").as_string()) + "\n";
   for (const Json* incident : shown) {
     text += "\n" + time_of_day(span_at(*incident, "start_ms") + utc_offset, today) + "  " +
-            text_at(incident->at("cause"), "text") + "\n" + steps_text(incident->at("steps")) +
-            lines_of(incident->at("summary"), "  ");
+            text_at(incident->at("cause"), "text") +
+            (incident->at("impact") == "planned" ? " (planned)\n" : "\n") +
+            steps_text(incident->at("steps")) + lines_of(incident->at("summary"), "  ");
   }
   if (shown.size() < incidents.size()) {
     text += "\nThe JSON output has " + counted(incidents.size() - shown.size(), "more incident") +

@@ -10,20 +10,20 @@
 namespace failsim::incident {
 namespace {
 
-// If a reason names the first property, the wait before it came from the second.
+// The wait before an event with this reason came from the property.
 struct Governor {
-  std::string_view named;
+  Why::Code reason;
   ObjectKind kind;
   std::string_view property;
 };
 constexpr Governor kGovernors[] = {
-    {"AutomaticCriticalErrorActionTimeout", ObjectKind::kVm, "AutomaticCriticalErrorActionTimeout"},
-    {"CheckHeartbeat", ObjectKind::kVm, "HeartbeatTimeout"},
-    {"CheckApplicationHealth", ObjectKind::kVm, "HeartbeatTimeout"},
-    {"RestartThreshold", ObjectKind::kResource, "RestartThreshold"},
-    {"RestartThreshold", ObjectKind::kResource, "RetryPeriodOnFailure"},
-    {"FailoverThreshold", ObjectKind::kGroup, "FailoverThreshold"},
-    {"FailoverThreshold", ObjectKind::kGroup, "FailoverPeriod"},
+    {Why::VOLUME_TIMEOUT, ObjectKind::kVm, "AutomaticCriticalErrorActionTimeout"},
+    {Why::NO_GUEST_HEARTBEAT, ObjectKind::kVm, "HeartbeatTimeout"},
+    {Why::APPLICATION_FAILED, ObjectKind::kVm, "HeartbeatTimeout"},
+    {Why::RESTART_LIMIT, ObjectKind::kResource, "RestartThreshold"},
+    {Why::RESTART_LIMIT, ObjectKind::kResource, "RetryPeriodOnFailure"},
+    {Why::FAILOVER_LIMIT, ObjectKind::kGroup, "FailoverThreshold"},
+    {Why::FAILOVER_LIMIT, ObjectKind::kGroup, "FailoverPeriod"},
 };
 
 bool is_zero(const Setting& setting) {
@@ -48,9 +48,8 @@ void Inquiry::add_vm_steps(const Role& vm) {
     const std::int64_t time = event->wall_time_ns();
     Draft* draft = outage_at(&vm, time);
     // A second failure may strike during an outage, and the oldest outages are not kept.
-    if (is(*event, "owner") && field(*event, "reason").starts_with(kOwnerGone)) {
-      if (const auto* absence = absences_.latest("node/" + field(*event, "from"), time))
-        draft = absence->draft;
+    if (is(*event, "owner") && reason_code(*event) == Why::OWNER_GONE) {
+      if (const auto* absence = absence_behind(*event)) draft = absence->draft;
     }
     if (is(*event, "vm-operation-failed") && (draft == nullptr || draft->is_planned)) {
       follow_failed_operation(vm, *event);
@@ -95,9 +94,8 @@ void Inquiry::add_recovery_step(Draft& draft, const Role& vm, const Record& even
       !is(event, "group-cannot-leave") && !is_vm_resource)
     return;
   std::vector<Setting> settings;
-  const std::string reason = field(event, "reason");
   for (const Governor& governor : kGovernors) {
-    if (reason.find(governor.named) != std::string::npos)
+    if (reason_code(event) == governor.reason)
       settings.push_back(setting_of(vm, governor.kind, governor.property, time));
   }
   quote(draft, event, std::move(settings));
@@ -105,16 +103,16 @@ void Inquiry::add_recovery_step(Draft& draft, const Role& vm, const Record& even
 
 void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event) {
   const std::int64_t time = event.wall_time_ns();
-  const std::string reason = field(event, "reason");
-  if (reason == kLiveMigration) return;
+  const Why::Code reason = reason_code(event);
+  if (reason == Why::LIVE_MIGRATION) return;
   const bool stays = field(event, "from") == field(event, "to");
   Remark step{stays ? "@ [was|were] restarted on #." : "@ failed over to #.",
               role.object(),
               {},
               field(event, "to")};
-  if (!is_failover(reason)) {
+  if (!is_failover(event)) {
     step.pattern = "@ [was|were] moved to #.";
-  } else if (reason.starts_with(kOwnerGone)) {
+  } else if (reason == Why::OWNER_GONE) {
     const Duration delay = history_.cluster_value("ClusterGroupWaitDelay", time) * kSecond;
     if (!stays && delay != 0 &&
         !between(cold_starts_, time - delay - kSecond, time - delay + kSecond).empty()) {
@@ -122,7 +120,7 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
     }
     if (role.is_vm && (outage_at(&role, time) == nullptr || (stays && draft.is_planned)))
       step.pattern = "@ [was|were] assigned to #.";
-  } else if (role.is_vm && reason.starts_with(kMayRunAgain)) {
+  } else if (role.is_vm && reason == Why::MAY_RUN_AGAIN) {
     // The VM has waited for one of these, unless it has waited for memory or for an operator.
     const auto earlier = between(role.events, 0, time - 1);
     for (const std::string_view wait : {"RestartDelay", "RetryPeriodOnFailure"}) {
@@ -136,8 +134,8 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
         step.settings = {setting_of(role, ObjectKind::kResource, wait, time)};
       }
     }
-  } else if (role.is_vm && reason != kRestoredFromSnapshot) {
-    const bool lacked_quorum = reason.find("lost quorum") != std::string::npos;
+  } else if (role.is_vm && reason != Why::SNAPSHOT_RESTORED) {
+    const bool lacked_quorum = reason == Why::GUEST_LOST_QUORUM;
     step.settings = {lacked_quorum ? history_.setting("EndVmsWithoutQuorum", time)
                                    : setting_of(role, ObjectKind::kResource,
                                                 stays ? "RestartDelay" : "RestartThreshold", time)};
@@ -153,11 +151,12 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
 
 void Inquiry::follow_failed_operation(const Role& vm, const Record& event) {
   const std::int64_t time = event.wall_time_ns();
-  const std::string reason = field(event, "reason");
-  // Only an error that a hypervisor reports can come from a fault. Such an error names the node.
-  if (reason.find("' on ") != std::string::npos) {
+  const Why::Code reason = reason_code(event);
+  // Only an error that a hypervisor reports can come from a fault.
+  if (reason == Why::GUEST_FAILED || reason == Why::GUEST_LACKS_MEMORY ||
+      reason == Why::GUEST_LOST_QUORUM) {
     const Harm harm =
-        reason.find("memory") != std::string::npos ? Harm::kTakesMemory : Harm::kFailsOperation;
+        reason == Why::GUEST_LACKS_MEMORY ? Harm::kTakesMemory : Harm::kFailsOperation;
     const std::int64_t from = blame_.before(time, kSecond);
     Verdict verdict = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from, time);
     if (verdict.is_empty()) verdict = blame_.for_harm(harm, event.node(), nullptr, from, time);
@@ -173,9 +172,7 @@ void Inquiry::follow_adapters(const Role& vm) {
     const std::int64_t time = event->wall_time_ns();
     if (is(*event, "vm-disconnected") && draft == nullptr) {
       draft = event->context().is_requested()
-                  ? &draft_for({Cause::Kind::kOperator,
-                                "An operator's request left VMs without their network."},
-                               time)
+                  ? &requested(*event, "'s request left VMs without their network.")
                   : broken_network_of(event->node(), time);
       if (draft == nullptr) draft = &draft_for(Verdict(), "VMs lost their network.", time);
       networks_.begin(vm.object(), time, *draft);

@@ -133,6 +133,7 @@ void MemberLoop::perform(Effects& effects) {
   for (pb::PeerMessage& message : effects.send_now) send(std::move(message));
   if (outside_.points != nullptr) outside_.points->sent();
   if (effects.lease_until) outside_.set_lease(*effects.lease_until);
+  if (effects.pause_rules) outside_.set_pause_rules(*effects.pause_rules);
   for (const TransferOrder& order : effects.transfers) outside_.transfer(order);
   for (const GuestOrder& order : effects.guests) outside_.guest(order);
   if (effects.probes_storage) outside_.probe_storage();

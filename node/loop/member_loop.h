@@ -33,6 +33,7 @@ class MemberLoop {
   struct Outside {
     std::function<void(const pb::PeerMessage&)> send;
     std::function<void(Time)> set_lease;
+    std::function<void(const PauseRules&)> set_pause_rules;
     std::function<void(const TransferOrder&)> transfer;
     std::function<void(const GuestOrder&)> guest;
     std::function<void()> probe_storage;

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::chrono::microseconds kShortestSurveyInterval = std::chrono::milliseconds(500);
 constexpr std::chrono::microseconds kSurveyIntervalPerVm{500};
-constexpr std::chrono::milliseconds kLongestSurveyWait{150};
+constexpr std::chrono::milliseconds kLongestSurveyWait{300};
 
 }  // namespace
 
@@ -45,8 +45,10 @@ LiveByVm GuestSurvey::reports() const {
   LiveByVm current;
   for (const auto& [name, vm] : answered_.vms) {
     const auto report = answered_.reports.find(name);
-    if (report != answered_.reports.end() && node_.state().vm(name) == vm.get())
-      current.insert(current.end(), *report);
+    if (node_.state().vm(name) != vm.get()) continue;
+    if (report == answered_.reports.end() && !node_.reports_guests()) continue;
+    current.emplace_hint(current.end(), name,
+                         report == answered_.reports.end() ? std::nullopt : report->second);
   }
   return current;
 }

@@ -161,6 +161,9 @@ MemberLoop::Outside Runtime::outside() {
   MemberLoop::Outside outside;
   outside.send = [this](const pb::PeerMessage& message) { send(message); };
   outside.set_lease = [this](Time until) { hypervisor_->set_lease(until); };
+  outside.set_pause_rules = [this](const PauseRules& rules) {
+    hypervisor_->set_pause_rules(rules);
+  };
   outside.transfer = [this](const TransferOrder& order) { hypervisor_->order(order); };
   outside.guest = [this](const GuestOrder& order) { hypervisor_->order(order); };
   outside.probe_storage = [this] { hypervisor_->probe_storage(); };

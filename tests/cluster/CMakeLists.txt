@@ -6,6 +6,7 @@ failsim_test(cluster_test
     event_record_test.cc
     member_map_test.cc
     names_test.cc
+    reasons_test.cc
     ring_test.cc
     sentence_test.cc
     text_fuzz_test.cc
@@ -28,6 +29,7 @@ failsim_test(cluster_test
     request/typed_test.cc
     vm/guest_model_test.cc
     vm/lifecycle_test.cc
+    vm/pause_meter_test.cc
     vm/saved_state_test.cc
     vm/task_result_test.cc
     vm/vm_state_test.cc

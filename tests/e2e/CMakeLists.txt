@@ -29,6 +29,7 @@ add_executable(e2e_test
   model_round_trip_test.cc
   netns_test.cc
   old_store_test.cc
+  outage_witness_test.cc
   outside_test.cc
   overlapping_stops_test.cc
   own_names_test.cc

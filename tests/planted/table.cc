@@ -143,6 +143,12 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kHideRestart, "hide-restart",
        "A migration whose guest was lost and restarted reports that the guest kept running.",
        "Reports: a guest kept running only if its boot number is unchanged", "S40"},
+      {Mistake::kDateOutageLate, "date-outage-late",
+       "The outage of a VM whose host is lost begins when the cluster notices the loss.",
+       "Reports: an outage begins when the guest stops", "S42"},
+      {Mistake::kIgnoreWaits, "ignore-waits",
+       "A hypervisor does not report that its guests wait for their disks or for pages.",
+       "Reports: a VM is available only while its guest makes progress", "S42 S43"},
   };
   return kTable;
 }

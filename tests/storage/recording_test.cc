@@ -18,6 +18,14 @@ Result<Recording> decode(const std::string& bytes) {
   return Recording::decode(bytes, "it");
 }
 
+pb::Outage frozen_host() {
+  pb::Outage pause;
+  pause.set_cause(pb::Outage::HOST_FROZEN);
+  pause.set_start_ns(4);
+  pause.set_end_ns(5);
+  return pause;
+}
+
 // One of every kind, no field left at its default.
 std::vector<Event> every_event() {
   MessageReceived received;
@@ -42,8 +50,9 @@ std::vector<Event> every_event() {
           StorageFailed{"\x80"},
           ProcessDied{3, 10, false, true},
           Leaving{true},
-          GuestPause{"web", {1, 2}, 3, pb::Outage::HOST_FROZEN, 4, 5},
-          StorageProbed{true}};
+          GuestPause{"web", {1, 2}, 3, frozen_host()},
+          StorageProbed{true},
+          StorageSilence{6}};
 }
 
 TEST(Recording, KeepsEveryKindOfEvent) {

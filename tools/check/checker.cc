@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/event/older_reasons.h"
 #include "cluster/event/reasons.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/cluster_state.h"
@@ -293,11 +294,13 @@ void Checker::look_at_proposal(const Member& member, const pb::LogEntry& entry) 
   const auto tell_gaps = [&](NodeId of) {
     for (const history::Unheard& gap : hearing_.waiting(leader, of, patience_, now_())) tell(gap);
   };
-  if (down.reason().starts_with("silent")) {
+  const Why reason =
+      command->has_reason() ? command->reason() : reason_in_older_text(down.reason());
+  if (reason.code() == Why::HEARTBEATS_MISSED) {
     tell_gaps(down.node());
     tell(history::CalledSilent{leader, down.node()});
-  } else if (down.reason().starts_with(kCutOffFrom)) {
-    const NodeId from = judge_.names().find_node(down.reason().substr(kCutOffFrom.size()));
+  } else if (reason.code() == Why::CUT_OFF) {
+    const NodeId from = judge_.names().find_node(reason.nodes(0));
     tell_gaps(down.node());
     tell_gaps(from);
     tell(history::CalledCutOff{leader, down.node(), from});

@@ -23,10 +23,9 @@ void Coverage::migration_state(const pb::EventRecord& event) {
 }
 
 void Coverage::owner(const pb::EventRecord& event) {
-  const std::string& reason = event_field(event, "reason").text();
-  if (reason == kLiveMigration) return happened("owner changed by migration");
-  happened(reason.ends_with(kRestartedInPlace) ? "owner restarted in place"
-                                                  : "owner changed by failover");
+  const Why reason = reason_of(event);
+  if (reason.code() == Why::LIVE_MIGRATION) return happened("owner changed by migration");
+  happened(reason.is_in_place() ? "owner restarted in place" : "owner changed by failover");
 }
 
 void Coverage::fact(const failsim::Fact& fact) {

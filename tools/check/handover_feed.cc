@@ -122,13 +122,13 @@ void HandoverFeed::owner_changed(const pb::EventRecord& event, const ClusterStat
   const pb::Vm* row = state.vm_of_guest(vm);
   Process to{event.node(), 0};
   if (row != nullptr && epoch_of(row->epoch()) == epoch) to.incarnation = row->owner_incarnation();
-  const std::string& reason = event_field(event, "reason").text();
+  const Why::Code reason = reason_code(event);
   // It was created in the same step, and is known as it was at the end of that.
   const handover::Agreed* agreed = trace_.agreed(vm);
-  if (reason == kMovedWhileOff && agreed != nullptr && epoch <= agreed->epoch) return;
-  Action action = reason == kLiveMigration ? completion(vm, to)
-                  : is_failover(reason)    ? failover(vm, to)
-                                           : given_away(vm, to);
+  if (reason == Why::MOVED_WHILE_OFF && agreed != nullptr && epoch <= agreed->epoch) return;
+  Action action = reason == Why::LIVE_MIGRATION ? completion(vm, to)
+                  : is_failover(event)          ? failover(vm, to)
+                                                : given_away(vm, to);
   action.epoch = epoch;
   const pb::Task* job = action.step == Step::kComplete ? state.task(action.job) : nullptr;
   if (job != nullptr && job->job().post_copy()) action.step = Step::kCompletePostCopy;

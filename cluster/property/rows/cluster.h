@@ -118,6 +118,8 @@ constexpr PropertySpec kClusterRows[] = {
                "write to and read from a majority, 2 write to a majority and read locally.",
                kClusterPage),
         "reads and writes always use a majority"),
+    since_level(14, number(kCluster, "DefaultBootTime", kRW, 0, kMax, 0, "ms",
+                           "The `BootTime` of a VM that has none of its own.", kOwn)),
     for_scripts(number(kCluster, "DefaultNetworkRole", kRW, 0, 3, 2, "code",
                        "The role that Windows gives to a network that it discovers.",
                        kClusterPage)),
@@ -154,9 +156,17 @@ constexpr PropertySpec kClusterRows[] = {
            "The longest time that a group waits for the groups that it depends on (see "
            "`ProviderNames`).",
            kClusterPage, Effect::kInForce),
+    since_level(14, number(kCluster, "GuestWaitThreshold", kRW, 500, 3'600'000, 2000, "ms",
+                           "A guest has an outage if it waits this long for its disk or for pages. "
+                           "A node reports storage that does not answer for this long.",
+                           kOwn)),
     ignored_because(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
                            "What the watchdog does when the cluster service hangs.", kClusterPage),
                     "a hung node is treated as a failed node"),
+    since_level(14, number(kCluster, "HardwareNeedsHost", kRW, 0, 1, 0, "switch",
+                           "If 1, every change of a VM's hardware needs the acknowledgement of its "
+                           "host. If 0, only checkpoints and disks need it.",
+                           kOwn)),
     number(
         kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
         "If 1, groups stay offline when the cluster forms, regardless of their `PersistentState`.",
@@ -237,6 +247,10 @@ constexpr PropertySpec kClusterRows[] = {
                            "If 1, an isolated node pauses the clustered VMs that have a file on a "
                            "Cluster Shared Volume.",
                            kOwn)),
+    since_level(14, number(kCluster, "PauseVmsWithoutStorage", kRW, 0, 1, 0, "switch",
+                           "If 1, a node pauses its clustered VMs while storage does not answer "
+                           "it, and they are PausedCritical.",
+                           kOwn)),
     for_scripts(number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
                        "Options for the placement of VMs.", kClusterPage)),
     for_scripts(number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
@@ -272,6 +286,10 @@ constexpr PropertySpec kClusterRows[] = {
                         kOwn))),
     since_level(13, number(kCluster, "RebootTime", kRW, 0, 86'400'000, 0, "ms",
                            "How long a computer takes from being off until its node is Up.", kOwn)),
+    since_level(14, number(kCluster, "ReportDeadComputers", kRW, 0, 1, 1, "switch",
+                           "If 1, the supervisor tells the cluster at once when a computer has "
+                           "died. If 0, the cluster has to miss its heartbeats.",
+                           kOwn)),
     ignored_because(number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                            "How long a cluster state update waits for replies from all nodes.",
                            "Cluster common properties (MsCS). The documented unit is minutes, but "

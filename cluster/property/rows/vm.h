@@ -11,7 +11,7 @@ constexpr PropertySpec kVmRows[] = {
             "Set-VM (Hyper-V)"),
     of_life(kVm, "BootTime", 0, kMax, 0, "ms",
             "How long the guest takes to boot, not counting the time to read its working set from "
-            "the volume."),
+            "the volume. The cluster's `DefaultBootTime` replaces the default."),
     of_life(kVm, "CheckApplicationHealth", 0, 1, 0, "switch",
             "If 1, a failed application in the guest counts as a failure of the VM.",
             "Virtual Machine private properties (MsCS). The property's data type and default value "

@@ -212,9 +212,9 @@ class Trace {
   }
 
   std::string move_type(const pb::EventRecord& event, NodeId from) {
-    const std::string& reason = event_field(event, "reason").text();
-    if (reason.starts_with(kOwnerGone) || reason.ends_with(kIsNotUp)) return "NodeDown";
-    if (is_failover(reason)) return "Failover";
+    const Why::Code reason = reason_code(event);
+    if (reason == Why::OWNER_GONE || reason == Why::NODE_NOT_UP) return "NodeDown";
+    if (is_failover(event)) return "Failover";
     if (history_.of(subject_of(event)).is_failing_back) return "Failback";
     return from != kNoNode && (draining_ & bit_of(from)) != 0 ? "Drain" : "Manual";
   }

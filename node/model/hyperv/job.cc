@@ -100,7 +100,7 @@ Value state_requests(const Object& job) {
 
 Value job_status(const Object& job) {
   const JobState state = job_state(job);
-  if (state == JobState::kNew) return why_it_waits(job.state(), *job.task);
+  if (state == JobState::kNew) return failsim::stored_text(why_it_waits(job.state(), *job.task));
   if (job.task->complete()) return name(state);
   if (job.task->job().phase() == 0) return "The target takes over";
   return std::string(name(state)) + " in " + kMigrationState.word(job.task->job().phase());

@@ -95,7 +95,10 @@ std::vector<const pb::Outage*> outages_during(const Object& migration) {
   const auto* source = transfer_of(migration);
   const bool executes = source != nullptr && source->executing();
   for (const pb::Outage& outage : vm->outages()) {
-    if (outage.job() == migration.task->id() && (outage.end_ns() != 0 || !executes)) {
+    const bool is_downtime =
+        is_downtime_of_job(outage) || migration.task->job().restarted_elsewhere();
+    if (outage.job() == migration.task->id() && is_downtime &&
+        (outage.end_ns() != 0 || outage.is_wait() || !executes)) {
       outages.push_back(&outage);
     }
   }

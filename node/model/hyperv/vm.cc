@@ -6,6 +6,7 @@
 #include "cluster/request/form.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
@@ -55,11 +56,6 @@ constexpr Enum kMigrationFailure{"MigrationFailureReason", Kind::kUint32, kMigra
 constexpr std::uint32_t kHeartbeats[] = {2, 12, 13, 15, 32782};
 constexpr Enum kHeartbeat{"HeartbeatStatus", Kind::kUint16, kHeartbeats, word_of<Heartbeat>};
 
-bool waits_for_volume(const Object& vm) {
-  return diagnosis::storage_reason(vm.state(), *vm.group) ==
-         diagnosis::ReasonId::kVmPausedOnStorage;
-}
-
 // A node that is Down, as in quarantine, may still answer for its unclustered VMs.
 VmState best_known_state(const Object& vm) {
   const VmState shown = shown_state(vm.state(), *vm.group);
@@ -74,7 +70,8 @@ PowerState power_state(const Object& vm) {
     case VmState::kInvalid:
       return kPowerOther;
     case VmState::kRunning:
-      return waits_for_volume(vm) ? kPowerPausedCritical : kPowerRunning;
+      return diagnosis::is_paused_critical(vm.state(), *vm.group) ? kPowerPausedCritical
+                                                                  : kPowerRunning;
     case VmState::kTurnedOff:
       return kPowerOff;
     case VmState::kSaved:
@@ -232,7 +229,16 @@ constexpr Property kVmProperties[] = {
     {{.json = "waits_for_volume"},
      kFlag,
      "True if the VM is paused on storage.",
-     [](const Object& vm) -> Value { return waits_for_volume(vm); }},
+     [](const Object& vm) -> Value {
+       return diagnosis::is_paused_critical(vm.state(), *vm.group);
+     }},
+    ticking({{.metric = "downtime_seconds"},
+             kSint64,
+             "Total length of the VM's outages.",
+             [](const Object& vm) -> Value {
+               const std::int64_t now = vm.snapshot->now() + vm.state().cluster().passed_ns();
+               return downtime_of(*vm.group, now) / kMillisecond;
+             }}),
     {{.json = "is_disconnected"},
      kFlag,
      "True if a network adapter has lost its virtual switch or that switch's network.",
@@ -366,6 +372,7 @@ const Class kVm = {
     .stored = ObjectKind::kVm,
     .live = LiveData::kAllVms,
     .wmi = {kVirtualization, "Msvm_ComputerSystem", kSystemKeys, kVmMethods},
+    .metrics = {"failsim_vm_", kNameLabel},
 };
 
 }  // namespace failsim::model

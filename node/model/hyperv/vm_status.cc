@@ -2,6 +2,7 @@
 
 #include "cluster/diagnosis/diagnosis.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/outages.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
 
@@ -23,7 +24,8 @@ bool is_paused_on_storage(const ClusterState& state, const pb::Vm& vm) {
 }
 
 VmStatus primary_vm_status(const ClusterState& state, const pb::Vm& vm) {
-  if (!diagnosis::storage_reason(state, vm)) return kOperatingNormally;
+  if (!diagnosis::storage_reason(state, vm))
+    return open_wait(vm) != nullptr ? VmStatus{3, "Degraded", "Degraded"} : kOperatingNormally;
   const std::optional<VmFile> lost = lost_file(state, vm);
   if (lost && lost->kind == VmFile::Kind::kConfiguration)
     return {3, "Degraded", "Cannot connect to virtual machine configuration storage"};

@@ -143,7 +143,7 @@ TEST_F(ConductorStory, ATargetThatDiedEndsIt) {
   const pb::Command command = decide();
   EXPECT_EQ(command.abort_migration().error(), static_cast<std::uint32_t>(Code::kNodeDown));
   EXPECT_EQ(command.abort_migration().message(),
-            "The target node-3 died during Setup; VM 'web' stays on node-2.");
+            "The target node-3 died during Setup, so VM 'web' does not move there.");
 }
 
 TEST_F(ConductorStory, ATargetThatDiedHoldingAllCompletesNothing) {

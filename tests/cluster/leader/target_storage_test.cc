@@ -94,9 +94,9 @@ TEST_F(ProbedTarget, AnUpgradedTargetIsProbedBeforeTheLevelIsRaised) {
     ASSERT_TRUE(waits());
     replies(asked.at(kTarget), false);
   }
-  EXPECT_EQ(decide().abort_migration().message(),
-            "The target node-3 cannot reach the Cluster Shared Volume, so VM 'web' stays on "
-            "node-2.");
+  EXPECT_EQ(
+      decide().abort_migration().message(),
+      "The target node-3 cannot reach the Cluster Shared Volume, so VM 'web' does not move there.");
 }
 
 }  // namespace

@@ -240,6 +240,11 @@ std::map<std::string_view, RuleCase> filter_cases() {
              volume.set_state(pb::VOLUME_UNAVAILABLE);
              cell.state.put(volume);
            }}},
+          {"storage answers", {[](Cell& cell, NodeId usual) {
+             pb::Node node = *cell.state.node(usual);
+             node.set_storage_silent_ns(1);
+             cell.state.put(node);
+           }}},
           {"retry limit",
            {[](Cell& cell, NodeId usual) { cell.add_attempt(usual, 3); }, allow_one_target}}};
 }

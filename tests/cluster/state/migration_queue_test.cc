@@ -222,7 +222,7 @@ TEST_F(Queue, RowsTellWhoWaits) {
 TEST_F(Queue, PeopleAreToldWhy) {
   send("a", 1, 2);
   const TaskId second = send("b", 1, 3);
-  EXPECT_EQ(why_it_waits(state, task(second)),
+  EXPECT_EQ(stored_text(why_it_waits(state, task(second))),
             "The migration of VM 'b' to node-3 waits: node-1 takes part in 1 of 1 migration "
             "(MaximumParallelMigrations).");
 }

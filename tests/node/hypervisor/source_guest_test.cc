@@ -39,14 +39,15 @@ class AskedGuest : public testing::Test {
   Workers workers{1};
   KeptPages kept{budget, workers};
   const std::shared_ptr<VolumePort> port = volume.port();
-  GuestScheduler scheduler{"node1",
+  GuestScheduler scheduler{1,
                            budget,
                            workers,
                            kept,
                            *port,
-                           [this](const GuestReport& report) { note(report); },
-                           [](const TransferReport&) {},
-                           [](const GuestPause&) {},
+                           [this](const Hypervisor::Reported& report) {
+                             if (const auto* of_guest = std::get_if<GuestReport>(&report))
+                               note(*of_guest);
+                           },
                            [](const std::string&, TaskId, std::uint64_t, std::string&) {
                              return std::optional<Image>();
                            },
@@ -122,7 +123,7 @@ TEST_F(AskedGuest, ThatIsDestroyedBeforeItHasDrainedIsLost) {
   ASSERT_TRUE(asked->freeze(wait, why).has_value()) << why;
   scheduler.order(vm.want(pb::GUEST_ABSENT));
   EXPECT_FALSE(asked->drained_state(wait, why).has_value());
-  EXPECT_EQ(why, "VM 'web' was stopped on node1");
+  EXPECT_EQ(why, "VM 'web' was stopped on node-1");
 }
 
 TEST_F(AskedGuest, RunsOnIfTheTransferWasDroppedBeforeItsPause) {

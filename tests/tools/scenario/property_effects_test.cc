@@ -41,6 +41,8 @@ const char kLoaded[] =
     "  web: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n"
     "  db: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n";
 
+const std::string kQuick = std::string("pace: quick\n") + kVms;
+
 const char kSites[] = "settings: {SiteCount: 2, CrossSiteDelay: 250, CrossSiteThreshold: 3}\n";
 const char kSiteIsCutOff[] = "- pause: 5s\n- fault: isolate site-2\n- pause: 3s\n";
 
@@ -421,6 +423,23 @@ const std::vector<Row>& rows() {
        "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
        "- fault: isolate node-1 for=60s\n- pause: 15s\n",
        "vm(web).executing", "vm(web).owner == node-1 and not vm(web).executing"},
+      {"cluster", "DefaultBootTime", "0", "20000", "- do: node kill node-1\n- pause: 5s\n", kRuns,
+       "vm(web).state == TurningOn"},
+      {"cluster", "GuestWaitThreshold", "2000", "10000",
+       "- do: property set cluster PauseVmsWithoutStorage 1\n"
+       "- fault: volume-stall for=20s\n- pause: 5s\n",
+       "not vm(web).executing", "vm(web).executing", kQuick},
+      {"cluster", "PauseVmsWithoutStorage", "0", "1",
+       "- fault: volume-stall for=20s\n- pause: 5s\n", "vm(web).executing", "not vm(web).executing",
+       kQuick},
+      {"cluster", "HardwareNeedsHost", "0", "1",
+       "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
+       "- fault: freeze node-1 for=20s\n- do: adapter add web\n  answer: any\n- pause: 7s\n",
+       "answer.code == ERROR_SUCCESS", "answer.code != ERROR_SUCCESS", kQuick},
+      {"cluster", "ReportDeadComputers", "1", "0",
+       "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
+       "- fault: kill node-1 for=60s\n- pause: 5s\n",
+       "vm(web).owner != node-1", "vm(web).owner == node-1"},
       {"cluster", "EndVmsWithoutQuorum", "0", "1",
        "- fault: isolate node-1 for=15s\n- fault: isolate node-2 for=15s\n- pause: 25s\n",
        "vm(web).executing and vm(web).boot == 1", "vm(web).executing and vm(web).boot > 1"},

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include <boost/algorithm/string/join.hpp>
-#include <boost/algorithm/string/replace.hpp>
 
 #include "cluster/base/unicode.h"
 #include "node/incident/phrases.h"
@@ -11,12 +10,17 @@
 namespace failsim::cli::sweep {
 namespace {
 
-constexpr const char* kOperatorInAccount = "An operator";
+bool is_among(const std::vector<std::string>& names, const std::string& name) {
+  return std::ranges::any_of(names, [&name](const std::string& one) {
+    return failsim::folded(one) == failsim::folded(name);
+  });
+}
 
-bool is_named_by_cause(const incident::Incident& incident, const std::string& object) {
-  const std::string text = failsim::folded(incident.cause.text);
-  const std::string word = " " + failsim::folded(object);
-  return text.find(word + " ") != std::string::npos || text.find(word + ".") != std::string::npos;
+// A node appends "+2" to the client of a request that it submits a second time.
+bool is_id_of(const Request& request, std::string id) {
+  if (const std::size_t mark = id.find('+'); mark != std::string::npos)
+    id.erase(mark, id.rfind(':') - mark);
+  return !id.empty() && id == request.id;
 }
 
 // The incident of a stop can begin earlier, with the node's drain, or later, after a delay.
@@ -28,7 +32,7 @@ const Request* stop_behind(const incident::Incident& incident, std::int64_t time
   for (const Request& action : run.power_actions) {
     if (action.time_ns > time_ns + length) break;
     if (action.operation == "startNode" || action.status / 100 == 4 ||
-        !is_named_by_cause(incident, action.node))
+        !is_among(incident.cause.stopped_nodes, action.node))
       continue;
     found = &action;
     if (action.answered_ns >= time_ns) break;
@@ -36,23 +40,23 @@ const Request* stop_behind(const incident::Incident& incident, std::int64_t time
   return found;
 }
 
-// Prefers a request that was being served at `time_ns`, and then the latest for the same object.
+// A WMI method has no Request-Id. Then a request that was being served at `time_ns` is preferred,
+// and next the latest for the same object.
 const Request* request_behind(const incident::Incident& incident, std::int64_t time_ns,
                               const Run& run) {
-  for (const char* verb : {" killed ", " turned off ", " stopped ", " restarted "}) {
-    if (incident.cause.text.find(std::string(kOperatorInAccount) + verb) == std::string::npos)
-      continue;
-    if (const Request* stop = stop_behind(incident, time_ns, run)) return stop;
+  const incident::Cause& cause = incident.cause;
+  if (const Request* stop = stop_behind(incident, time_ns, run)) return stop;
+  for (const Request& request : run.changes) {
+    if (is_id_of(request, cause.request_id)) return &request;
   }
+  const std::string object = cause.object.substr(cause.object.find('/') + 1);
   const Request* best = nullptr;
   std::tuple<bool, bool, std::int64_t> best_rank;
   for (const auto* requests : {&run.changes, &run.power_actions}) {
     for (const Request& request : *requests) {
       if (request.time_ns > time_ns || request.status / 100 == 4) continue;
       const bool is_being_served = request.answered_ns >= time_ns;
-      const bool is_named = std::ranges::any_of(request.objects, [&](const std::string& object) {
-        return is_named_by_cause(incident, object);
-      });
+      const bool is_named = is_among(request.objects, object);
       const std::tuple rank(is_being_served, is_named, request.time_ns);
       if ((!is_being_served && !is_named) || (best != nullptr && rank < best_rank)) continue;
       best = &request;
@@ -74,21 +78,21 @@ std::string place_of_cause(const Request& request) {
 incident::Account account_with_requests(const Run& run, const incident::Evidence& evidence) {
   // The times of an account include `time advance`.
   const std::int64_t advanced = run.start.cluster.cluster().passed_ns();
-  incident::Account account = incident::account_of(evidence, run.began_ns + advanced);
+  const std::int64_t began = run.began_ns + advanced;
+  incident::Account account = incident::account_of(evidence, began, began);
   for (incident::Incident& incident : account.incidents) {
-    std::string& text = incident.cause.text;
-    const std::int64_t time_ns = incident.start_ns - advanced;
-    if (time_ns < run.began_ns || text.find(kOperatorInAccount) == std::string::npos) continue;
-    const Request* const request = request_behind(incident, time_ns, run);
-    boost::replace_all(text, kOperatorInAccount, "The program");
-    if (request != nullptr) text += " [" + as_one_line(place_of_cause(*request)) + "]";
+    incident::Cause& cause = incident.cause;
+    const bool is_requested =
+        cause.kind == incident::Cause::Kind::kOperator || !cause.stopped_nodes.empty();
+    if (incident.start_ns < began || !is_requested) continue;
+    if (const Request* request = request_behind(incident, incident.start_ns - advanced, run))
+      cause.text += " [" + as_one_line(place_of_cause(*request)) + "]";
   }
   return account;
 }
 
 void withdraw_all_clear(incident::Account& account) {
-  // The all-clear is the last sentence of the headline.
-  if (account.is_all_clear) account.headline.erase(account.headline.rfind(". ") + 1);
+  if (account.is_all_clear) account.outlook.clear();
   account.is_all_clear = false;
 }
 
@@ -96,9 +100,9 @@ void withdraw_all_clear(incident::Account& account) {
 void add_state_at_exit(const Run& run, incident::Account& account) {
   if (!run.evidence_at_exit) return;
   const incident::Account at_exit = account_with_requests(run, *run.evidence_at_exit);
-  if (at_exit.is_all_clear || at_exit.headline == account.headline) return;
-  account.headline = "When the program ended: " + at_exit.headline + " After another " +
-                     incident::span_text(account.now_ns - at_exit.now_ns) + ": " + account.headline;
+  if (at_exit.is_all_clear || at_exit.headline() == account.headline()) return;
+  account.findings = "When the program ended: " + at_exit.headline() + " After another " +
+                     incident::span_text(account.now_ns - at_exit.now_ns) + ": " + account.findings;
 }
 
 bool adds_to_account(const incident::Incident& later, const incident::Account& before) {
@@ -116,7 +120,7 @@ incident::Account account_of_run(const Run& run) {
     add_state_at_exit(run, account);
   } else {
     withdraw_all_clear(account);
-    account.headline = healing_sentence(run) + " Afterwards: " + account.headline;
+    account.findings = healing_sentence(run) + " Afterwards: " + account.findings;
   }
   return account;
 }

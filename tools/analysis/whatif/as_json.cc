@@ -66,7 +66,7 @@ json::object conclusions_json(const Answer& answer) {
   all["all_checked_after_balancing"] = !answer.latest().has_unchecked_cases;
   if (answer.requirement) {
     all["requirement"] = {{"kinds", json_of(answer.requirement->scope)},
-                          {"met", answer.requirement->failed.empty()},
+                          {"met", answer.requirement->is_met()},
                           {"failed", json_of(answer.requirement->failed)}};
   }
   if (answer.advice) {

@@ -126,7 +126,7 @@ std::string conclusions_html(const Answer& answer) {
   std::string html;
   if (answer.requirement) {
     html += element("p", html_of(sentence_of(*answer.requirement)),
-                    answer.requirement->failed.empty() ? "note fine" : "note down");
+                    answer.requirement->is_met() ? "note fine" : "note down");
   }
   if (answer.advice) {
     const auto& [scope, advice] = *answer.advice;

@@ -224,6 +224,7 @@ Result<Answer> Inquiry::answer() {
     answer.changed = cluster.prediction(cases_in(cluster, shown), depth);
   if (!required_.empty()) {
     answer.requirement = requirement_of(cluster, answer.latest());
+    answer.requirement->is_undecided = subject_.has_hidden_faults;
   }
   if (subject_.has_quorum && (question_.advise || !required_.empty() || is_overview)) {
     const Scope scope = scope_of(cluster, {std::begin(kSingleFailures), std::end(kSingleFailures)});
@@ -253,6 +254,11 @@ std::optional<Error> Inquiry::check_night_options() const {
     return bad_question(
         "--rolling drains every node, so " + std::string(name(kind)) + " is not a further failure.",
         "Choose a kind of loss, such as node.");
+  }
+  if (subject_.has_quorum && subject_.has_hidden_faults) {
+    return Error{Code::kInvalidState, "A patch night has no verdict while a fault is active.",
+                 "Heal it with 'failsim fault heal --all', or leave it out: failsim export | "
+                 "failsim whatif - --rolling"};
   }
   if (subject_.has_quorum) return std::nullopt;
   return Error{Code::kNoQuorum, "The cluster has no quorum, so no node can be drained.",

@@ -21,6 +21,8 @@ struct Subject {
   bool has_known_networks = true;  // A CSV inventory does not tell, so it has no network cases.
   bool has_quorum = true;          // Without quorum, a running cluster meets no requirement.
   std::vector<IgnoredColumns> ignored_columns = {};
+  // A fault is active whose effect the state does not show, so no requirement can be confirmed.
+  bool has_hidden_faults = false;
 };
 
 // The fields are the options of the command, as they were typed.

@@ -119,6 +119,7 @@ std::vector<Remedy> remedies_for(FilterId filter, const planner::Demand& demand,
                "Move the local files of " + group + " to the volume " + volume_of(*demand.group) +
                    "."}};
     case FilterId::kVolumes:
+    case FilterId::kStorageAnswers:
     case FilterId::kMemory:
     case FilterId::kAttempts:
       break;

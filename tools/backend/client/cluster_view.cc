@@ -90,7 +90,8 @@ std::string sum_of_votes(const json::object& quorum) {
                            counted(number_in(quorum, "votes"), "vote") +
                            (present == 1 ? " is" : " are") + " present, and " +
                            std::to_string(needed) + (needed == 1 ? " is" : " are") + " needed: ";
-  if (present < needed) return text + "there is no quorum, and every VM is frozen.";
+  if (present < needed)
+    return text + "there is no quorum, so clustered VMs stop when their nodes' leases end.";
   if (!flag_in(quorum, "quorum")) return text + "but no leader is elected.";
   return text + (may_fail == 0 ? "no voter" : counted(may_fail, "voter")) + " may fail.";
 }

@@ -133,6 +133,7 @@ void add_processes(incident::Evidence& evidence, const ClusterDirectory& directo
     if (!runs_service(directory, node)) {
       evidence.dead_nodes.push_back(node);
     } else if (!is_responsive(directory, node)) {
+      evidence.may_be_stale = true;
       evidence.gaps.push_back(directory.names().node(node) + " is frozen, and cannot be asked.");
     }
   }

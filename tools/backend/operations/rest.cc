@@ -45,6 +45,15 @@ std::string task_in_progress(Client& client) {
   return "";
 }
 
+std::string volume_in_progress(Client& client) {
+  const json::value volumes = client.get("/v1/objects/volume?select=name,state");
+  for (const json::value& volume : volumes.as_array()) {
+    if (enum_name_in(volume.as_object(), "state") == "Paused")
+      return "volume " + text_in(volume.as_object(), "name") + " is Paused";
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string node_in_progress(Client& client) {
@@ -86,8 +95,8 @@ std::string computer_in_progress(Client& client) {
 
 std::string what_is_in_progress(Client& client) {
   try {
-    for (const auto look :
-         {computer_in_progress, node_in_progress, vm_in_progress, task_in_progress}) {
+    for (const auto look : {computer_in_progress, node_in_progress, vm_in_progress,
+                            task_in_progress, volume_in_progress}) {
       if (std::string found = look(client); !found.empty()) return found;
     }
     return flag_in(client.get("/v1/quorum").as_object(), "is_settled") ? ""

@@ -96,11 +96,13 @@ class BriefFreeze {
   bool resumes_ = false;
 };
 
-// What it has open stays open.
+// What it has open stays open. The limit leaves only the numbers of the standard streams, which are
+// taken. It is not 0, because poll() refuses to watch more descriptors than the limit.
 void let_open(pid_t process, bool is_allowed) {
+  constexpr rlim_t kStandardStreams = 3;
   rlimit own = {};
   if (::getrlimit(RLIMIT_NOFILE, &own) != 0) return;
-  if (!is_allowed) own.rlim_cur = 0;
+  if (!is_allowed) own.rlim_cur = kStandardStreams;
   ::prlimit(process, RLIMIT_NOFILE, &own, nullptr);
 }
 

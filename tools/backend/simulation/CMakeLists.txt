@@ -15,6 +15,7 @@ add_library(sim STATIC
   post_copy.cc
   postponed.cc
   process.cc
+  progress_audit.cc
   restart_audit.cc
   sender.cc
   shared_volume.cc

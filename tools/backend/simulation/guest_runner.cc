@@ -6,6 +6,7 @@
 
 #include "cluster/vm/saved_state.h"
 #include "cluster/vm/task_result.h"
+#include "tools/backend/simulation/progress_audit.h"
 #include "tools/backend/simulation/restart_audit.h"
 #include "tools/backend/simulation/transfer.h"
 
@@ -57,6 +58,7 @@ void GuestRunner::order(const GuestOrder& order) {
     if (is_executing_) begin_pause(pb::Outage::LEASE_EXPIRED, progressed_to_);
     return lose_image("it ended because its node lost quorum");
   }
+  if (order.want != pb::GUEST_RUNNING && !order.held_for) pauses_.excuse(host_.local(host_.now()));
   // A guest that a transfer has paused runs again only by an order given after the transfer's end.
   if (held_by_ != 0 && !host_.has_sender(vm_, held_by_)) {
     held_by_ = 0;
@@ -77,6 +79,7 @@ void GuestRunner::report_to_new_service() {
       : phase_ == Phase::kSaved  ? pb::CONDITION_SAVED
       : is_executing()           ? pb::CONDITION_RUNNING
                                  : pb::CONDITION_FROZEN);
+  pauses_.repeat_report();
 }
 
 bool GuestRunner::crash() {
@@ -99,6 +102,10 @@ void GuestRunner::dirty_rate_changed() {
   if (guest_ == nullptr) return;
   catch_up();
   guest_->set_dirty_rate(host_.dirty_rates().rate(vm_, order_.config.dirty_bytes_per_second()));
+}
+
+void GuestRunner::page_arrived() {
+  pauses_.end_page_wait(host_.local(host_.now()));
 }
 
 void GuestRunner::reach_want() {
@@ -148,6 +155,7 @@ void GuestRunner::shut_down() {
 
 void GuestRunner::report(GuestReport report) {
   report.lease_change = order_.lease_change;
+  if (report.condition == pb::CONDITION_RUNNING) report.history = history_;
   host_.report(std::move(report));
 }
 
@@ -191,7 +199,7 @@ void GuestRunner::destroy() {
   }
   if (guest_ != nullptr) host_.restart_audit().guest_ended(vm_, guest_->device().boot_id, host_);
   guest_.reset();
-  pause_.reset();
+  pauses_ = new_meter();
   const std::uint64_t bytes = std::exchange(reserved_bytes_, 0);
   if (!host_.keeps_pages(vm_, held_by_, bytes)) host_.release(bytes);
   registered_epoch_.reset();
@@ -228,6 +236,7 @@ void GuestRunner::start() {
                   "the shared volume does not take its registration: " + reply.message());
     }
     registered_epoch_ = epoch;
+    history_.assign(reply.history().begin(), reply.history().end());
     registered(reply);
   });
 }
@@ -305,6 +314,7 @@ void GuestRunner::register_again() {
       return fail(number(VMTaskResult::kDiskRelatedError), "the shared volume has fenced it");
     }
     registered_epoch_ = epoch;
+    history_.assign(reply.history().begin(), reply.history().end());
     reach_want();
     settle();
   });
@@ -340,20 +350,23 @@ void GuestRunner::settle() {
   if (!has_quantum_ && !idle_) await_quantum();
 }
 
+PauseMeter GuestRunner::new_meter() {
+  return {host_.pause_rules(), [this](const pb::Outage& pause) {
+            host_.report(GuestPause{vm_, order_.epoch, order_.boot_id, pause});
+          }};
+}
+
 void GuestRunner::follow_pauses(bool may_execute) {
-  const bool should_execute = phase_ == Phase::kPresent && order_.want == pb::GUEST_RUNNING;
+  const bool should_execute =
+      phase_ == Phase::kPresent && (order_.want == pb::GUEST_RUNNING || order_.held_for);
   notice_expired_lease();
-  // The wait for the first quantum of a boot is part of the start.
-  if (should_execute && !may_execute && (has_begun_ || order_.origin == pb::ORIGIN_IMAGE)) {
-    begin_pause(held_by_ != 0          ? pb::Outage::LIVE_MIGRATION
-                : host_.is_suspended() ? pb::Outage::HOST_FROZEN
-                : order_.lacks_storage ? pb::Outage::STORAGE
-                                       : pb::Outage::LEASE_EXPIRED,
-                host_.now());
-  } else if (pause_) {
-    pause_->until = host_.local(host_.now());
-    host_.report(*std::exchange(pause_, std::nullopt));
-  }
+  if (may_execute) return pauses_.execute(host_.local(host_.now()));
+  if (!should_execute) return pauses_.excuse(host_.local(host_.now()));
+  begin_pause(order_.held_for.value_or(held_by_ != 0          ? pb::Outage::LIVE_MIGRATION
+                                       : host_.is_suspended() ? pb::Outage::HOST_FROZEN
+                                       : order_.lacks_storage ? pb::Outage::STORAGE
+                                                              : pb::Outage::LEASE_EXPIRED),
+              host_.now());
 }
 
 void GuestRunner::notice_expired_lease() {
@@ -361,9 +374,10 @@ void GuestRunner::notice_expired_lease() {
 }
 
 void GuestRunner::begin_pause(pb::Outage::Cause cause, Time since) {
-  if (pause_) return;
-  pause_ = GuestPause{vm_, order_.epoch, order_.boot_id, cause, host_.local(since), 0};
-  host_.report(*pause_);
+  if (has_begun_ || order_.origin == pb::ORIGIN_IMAGE || cause != pb::Outage::LEASE_EXPIRED)
+    return pauses_.stop(cause, host_.local(since));
+  pauses_.await_first_lease(host_.local(since));
+  host_.progress_audit().note_wait();
 }
 
 void GuestRunner::catch_up(Time to) {
@@ -386,7 +400,10 @@ void GuestRunner::catch_up(Time to) {
   if (pages == nullptr) return guest_->execute(elapsed);
   const auto wanted =
       guest_->execute(elapsed, [pages](std::uint64_t page) { return pages->has(page); });
-  if (wanted) pages->wait_for(*wanted);
+  if (!wanted) return;
+  pages->wait_for(*wanted);
+  host_.progress_audit().note_wait();
+  pauses_.begin_page_wait(host_.local(host_.now()));
 }
 
 FollowingPages* GuestRunner::following() {
@@ -401,12 +418,18 @@ void GuestRunner::throttle(std::uint32_t percent) {
   if (percent == throttle_percent_) return;
   catch_up();
   throttle_percent_ = percent;
-  if (has_quantum_) await_quantum();
+  if (!has_quantum_) return;
+  await_quantum();
+  host_.progress_audit().slowed(vm_, write_interval());
 }
 
 // The guest counts in its own time.
+Duration GuestRunner::write_interval() const {
+  return host_.quality().quantum * 100 / (100 - Duration{throttle_percent_});
+}
+
 void GuestRunner::await_quantum() {
-  schedule_quantum(host_.quality().quantum * 100 / (100 - Duration{throttle_percent_}));
+  schedule_quantum(write_interval());
 }
 
 void GuestRunner::schedule_quantum(Duration delay) {
@@ -421,20 +444,25 @@ void GuestRunner::quantum() {
   if (!is_executing()) return notice_expired_lease();
   catch_up();
   if (host_.volume().count_quantum() > host_.quality().quanta_before_idle && try_to_idle()) return;
+  pauses_.execute(host_.local(host_.now()));
   const FollowingPages* pages = following();
-  if (!is_appending_ && (pages == nullptr || !pages->is_stalled())) {
+  if (!is_appending_ && (pages == nullptr || !pages->is_stalled() || progressed_to_ > wrote_at_)) {
+    wrote_at_ = host_.now();
     guest_->count();
+    pauses_.begin_write(host_.local(host_.now()));
     append();
   }
   await_quantum();
 }
 
-pb::VolumeRequest GuestRunner::append_request(std::uint64_t counter) const {
+pb::VolumeRequest GuestRunner::append_request(std::uint64_t counter) {
   pb::VolumeRequest asked = request();
   asked.mutable_epoch()->set_recovery(registered_epoch_->recovery);
   asked.mutable_epoch()->set_counter(registered_epoch_->counter);
   asked.mutable_append()->set_counter(counter);
   asked.mutable_append()->set_boot_id(order_.boot_id);
+  *asked.mutable_append()->mutable_progress() =
+      pauses_.progress(host_.self(), host_.local(host_.now()), write_interval());
   return asked;
 }
 
@@ -456,6 +484,8 @@ void GuestRunner::append_answered(const pb::VolumeReply& reply) {
     return fail(number(VMTaskResult::kDiskRelatedError),
                 "the shared volume refuses its write: " + reply.message());
   }
+  notice_expired_lease();
+  pauses_.end_write(host_.local(host_.now()));
   drain_ended();
 }
 
@@ -486,14 +516,17 @@ void GuestRunner::hold(TaskId job, std::function<void()> drained) {
 bool GuestRunner::try_to_idle() {
   if (is_appending_ || host_.has_transfer(vm_)) return false;
   pb::VolumeRequest first = append_request(guest_->counter() + 1);
+  if (!first.append().progress().pauses().empty()) return false;  // The journal lacks a pause.
   const std::optional<Duration> latency = host_.volume().predict_append(host_.self(), first);
   if (!latency) return false;
   // A guest does not count in the quanta in which it waits for its disk.
   const Duration quantum = host_.quality().quantum;
   idle_ = IdlePeriod{host_.now(), (*latency / quantum + 1) * quantum};
+  first.mutable_append()->mutable_progress()->set_interval_ns(idle_->interval);
   host_.volume().begin_idle(
       {host_.self(), std::move(first), [this] { return counter(); }, [this] { wake(); }});
   if (!is_unleased()) host_.wake_guests_at_lease_end();
+  host_.progress_audit().became_idle(vm_, idle_->interval);
   return true;
 }
 
@@ -512,6 +545,7 @@ void GuestRunner::wake() {
   const std::int64_t writes = idle_writes();
   const Time next = idle_->since + writes * idle_->interval;
   host_.volume().end_idle(vm_);
+  host_.progress_audit().wrote(vm_, next - idle_->interval, idle_->interval);
   guest_->set_counter(counter());
   idle_.reset();
   host_.observer().idle_guest_wrote({vm_, *registered_epoch_, guest_->counter(), host_.self(),

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "cluster/effects.h"
+#include "cluster/vm/pause_meter.h"
 #include "tools/backend/simulation/guest.h"
 #include "tools/backend/simulation/host.h"
 
@@ -33,6 +34,8 @@ class GuestRunner {
   // The guest stops by itself, as after a stop error; false if there is none.
   bool crash();
   void dirty_rate_changed();
+  // The page that the guest was waiting for has arrived.
+  void page_arrived();
   // Compares what may execute with what does.
   void settle();
   // Its pages are written up to this moment, or an earlier one.
@@ -84,7 +87,7 @@ class GuestRunner {
   void lose_image(const std::string& error);
   void say(pb::GuestCondition condition);
   void say_pause_reached();
-  // These report each GuestPause: when it is noticed, and when it ends.
+  PauseMeter new_meter();
   void follow_pauses(bool may_execute);
   void notice_expired_lease();
   void begin_pause(pb::Outage::Cause cause, Time since);
@@ -99,7 +102,8 @@ class GuestRunner {
   void schedule_quantum(Duration delay);
   bool try_to_idle();
   std::int64_t idle_writes() const;
-  pb::VolumeRequest append_request(std::uint64_t counter) const;
+  Duration write_interval() const;
+  pb::VolumeRequest append_request(std::uint64_t counter);
   void append();
   void append_answered(const pb::VolumeReply& reply);
   void drain_ended();
@@ -124,7 +128,9 @@ class GuestRunner {
   Time executes_until_ = 0;
   Time executed_to_ = 0;
   Time progressed_to_ = 0;  // This lags behind executed_to_ while the guest waits for a page.
-  std::optional<GuestPause> pause_;
+  Time wrote_at_ = 0;
+  PauseMeter pauses_ = new_meter();
+  std::vector<pb::GuestPauses> history_;  // as the latest registration has told
   std::optional<IdlePeriod> idle_;
   bool has_quantum_ = false;  // one is under way
   std::uint64_t quantum_number_ = 0;

@@ -79,6 +79,33 @@ void Host::probe_storage() {
   });
 }
 
+// The writes of an idle guest are dated by the rules under which it became idle.
+void Host::set_pause_rules(const PauseRules& rules) {
+  for (const auto& [vm, runner] : runners_) runner->wake();
+  pause_rules_ = rules;
+  if (makes(Mistake::kIgnoreWaits)) pause_rules_.wait_threshold = 0;
+  watch_storage();
+}
+
+void Host::watch_storage() {
+  if (watches_storage_ || world_.volume.is_healthy_for(self_)) return;
+  watches_storage_ = true;
+  later(0, [this] { look_at_storage(); });
+}
+
+void Host::look_at_storage() {
+  watches_storage_ = !storage_.is_quiet() ||
+                     (pause_rules_.wait_threshold != 0 && !world_.volume.is_healthy_for(self_));
+  if (!watches_storage_) return;
+  const Time time = local(now());
+  if (time >= storage_.next_look() && storage_.look(time)) {
+    ask_volume(probe_request(), [this](const pb::VolumeRequest&, const pb::VolumeReply* reply) {
+      storage_.probed(reply != nullptr && has_probe_succeeded(*reply), local(now()));
+    });
+  }
+  later(storage_.next_look() - time, [this] { look_at_storage(); });
+}
+
 void Host::settle() {
   for (const auto& [vm, runner] : runners_) runner->settle();
   ordered_.clear();
@@ -137,6 +164,7 @@ void Host::start_service(Incarnation incarnation, Report report) {
   lease_until_ = 0;
   settle();
   for (const auto& [vm, runner] : runners_) runner->report_to_new_service();
+  storage_.repeat_report();
 }
 
 bool Host::crash_guest(const std::string& vm) {
@@ -152,6 +180,7 @@ void Host::dirty_rate_changed(const std::string& vm) {
 
 void Host::suspend() {
   is_suspended_ = true;
+  if (!storage_.is_quiet()) storage_.froze(local(now()));
   settle();
 }
 

@@ -21,6 +21,7 @@
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/fault/migration_fault.h"
+#include "cluster/vm/storage_watch.h"
 #include "tools/backend/simulation/clock.h"
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/host_faults.h"
@@ -33,6 +34,7 @@ namespace failsim::sim {
 
 class GuestRunner;
 class Receiver;
+class ProgressAudit;
 class RestartAudit;
 class Sender;
 class Host;
@@ -67,6 +69,7 @@ struct HostWorld {
   std::function<std::shared_ptr<Host>(NodeId)> host_of;  // null when no process runs there
   Mistakes mistakes;
   RestartAudit& restart_audit;
+  ProgressAudit& progress_audit;
 };
 
 // The machine of a host; it outlives the process.
@@ -88,6 +91,9 @@ class Host : public std::enable_shared_from_this<Host> {
   void order(const TransferOrder& order);
   void order(const GuestOrder& order);
   void probe_storage();
+  void set_pause_rules(const PauseRules& rules);
+  // Probes the Cluster Shared Volume for as long as a fault may affect the answers.
+  void watch_storage();
   // On the clock of the machine.
   void set_lease(Time until) { lease_until_ = until; }
   void set_memory(std::uint64_t bytes) { memory_bytes_ = bytes; }
@@ -128,10 +134,12 @@ class Host : public std::enable_shared_from_this<Host> {
   handover::Process process() const { return {self_, incarnation_}; }
   Incarnation boot_incarnation() const { return boot_incarnation_; }
   bool makes(Mistake mistake) const { return world_.mistakes.has(mistake); }
+  const PauseRules& pause_rules() const { return pause_rules_; }
   Mistakes mistakes() const { return world_.mistakes; }
   const HostQuality& quality() const { return world_.quality; }
   const DirtyRates& dirty_rates() const { return world_.dirty_rates; }
   history::Observer& observer() { return world_.observer; }
+  ProgressAudit& progress_audit() { return world_.progress_audit; }
   RestartAudit& restart_audit() { return world_.restart_audit; }
   Random& random() { return random_; }
   void report(Event event) { report_(std::move(event)); }
@@ -174,6 +182,7 @@ class Host : public std::enable_shared_from_this<Host> {
 
  private:
   void run(std::function<void()> action);
+  void look_at_storage();
 
   const HostWorld world_;
   Machine& machine_;
@@ -183,6 +192,9 @@ class Host : public std::enable_shared_from_this<Host> {
   std::uint64_t memory_bytes_;
   Random random_;
   Report report_;
+  PauseRules pause_rules_;
+  StorageWatch storage_{pause_rules_, [this](const StorageSilence& silence) { report(silence); }};
+  bool watches_storage_ = false;
   Time lease_until_ = 0;
   Time settled_until_ = 0;
   Time settled_at_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/migration/precopy.h"
+#include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
 #include "tools/backend/simulation/wire.h"
@@ -164,6 +165,7 @@ bool FollowingPages::take(std::uint64_t page) {
   if (missing_.wanted == page) {
     stalled_ += host_.now() - stalled_since_;
     missing_.wanted.reset();
+    if (GuestRunner* guest = host_.runner(order_.vm)) guest->page_arrived();
   }
   return true;
 }

@@ -281,6 +281,7 @@ void Process::send(const std::shared_ptr<Work>& work, bool is_dropped) {
 }
 
 void Process::hand_over(Effects& effects) {
+  if (effects.pause_rules) host_->set_pause_rules(*effects.pause_rules);
   if (effects.lease_until) {
     host_->set_lease(*effects.lease_until);
     tell_lease();

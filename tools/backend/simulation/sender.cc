@@ -60,7 +60,7 @@ std::function<void()> Sender::when_broken() const {
   return guarded([](Sender& self) {
     // In post-copy, the release may have arrived, so the server asks the target.
     if (self.server_) return self.server_->connection_broke();
-    self.fail("the connection broke");
+    self.lose_connection();
   });
 }
 
@@ -288,7 +288,7 @@ Guest* Sender::guest() const {
 
 bool Sender::check_connection_and_guest() {
   if (host_.connection_to(order_.peer) != connection_) {
-    fail("the connection broke");
+    lose_connection();
   } else if (guest() == nullptr || guest()->dirty_memory() == nullptr) {
     fail("the guest has left the source node");
   }
@@ -296,6 +296,11 @@ bool Sender::check_connection_and_guest() {
 }
 
 // ---- Reports ------------------------------------------------------------------------------------
+
+void Sender::lose_connection() {
+  if (status_ != pb::TRANSFER_FAILED) failed_for_ = pb::Reason::CONNECTION_RESET;
+  fail("the connection broke");
+}
 
 void Sender::fail(const std::string& why, VMTaskResult result) {
   report_failure(result, "The transfer of VM '" + order_.vm + "' from " + node_name(host_.self()) +
@@ -308,6 +313,7 @@ void Sender::report_failure(VMTaskResult result, const std::string& message) {
   failed.status = status_ = pb::TRANSFER_FAILED;
   failed.task_result = number(result);
   failed.error = message;
+  failed.failed_for = failed_for_;
   if (GuestRunner* runner = host_.runner(order_.vm)) runner->throttle(0);
   host_.report(std::move(failed));
 }

@@ -62,6 +62,7 @@ class Sender {
   // Fails the transfer and returns false if its connection or its guest is gone.
   bool check_connection_and_guest();
 
+  void lose_connection();
   void fail(const std::string& why, VMTaskResult result = VMTaskResult::kUnexpectedError);
   void report_failure(VMTaskResult result, const std::string& message);
   void report(pb::TransferStatus status);
@@ -69,6 +70,7 @@ class Sender {
   pb::MigrationStatistics statistics() const;
 
   Host& host_;
+  pb::Reason::Code failed_for_ = pb::Reason::OTHER;
   TransferOrder order_;
   TransferModel model_;
   PrecopyPolicy policy_;

@@ -29,6 +29,7 @@ SharedVolume::SharedVolume(EventQueue& queue, Network& network, std::uint64_t se
   network_.set_rule_added([this](NodeId from, NodeId to) {
     if (from == kVolumeSite) wake_writers(to);
     if (to == kVolumeSite) wake_writers(from);
+    if (disturbed_ && (from == kVolumeSite || to == kVolumeSite)) disturbed_();
   });
 }
 
@@ -66,7 +67,15 @@ std::optional<Error> SharedVolume::apply(const std::vector<pb::VolumeRequest>& r
 StorageRules::Id SharedVolume::add(const StorageRule& rule) {
   wake_writers();
   if (rule.does == fault::Effect::kFailWrites) disk_.power_off_after(0);
-  return rules_.add(rule);
+  const StorageRules::Id id = rules_.add(rule);
+  if (disturbed_) disturbed_();
+  return id;
+}
+
+bool SharedVolume::is_healthy_for(NodeId node) const {
+  return !rules_.is_stalled() && !rules_.is_failing() &&
+         network_.healthy_delay(node, kVolumeSite, Traffic::kOther) &&
+         network_.healthy_delay(kVolumeSite, node, Traffic::kOther);
 }
 
 void SharedVolume::remove(StorageRules::Id rule) {
@@ -105,6 +114,7 @@ void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest&& requ
                        Answered&& answered) {
   const auto question = questions_.emplace(questions_.end());
   question->from = from;
+  question->asked_at = queue_.now();
   question->writer = writer;
   question->request = std::move(request);
   question->answered = std::move(answered);
@@ -123,7 +133,8 @@ void SharedVolume::arrive(Pending question) {
 }
 
 void SharedVolume::perform(Pending question) {
-  auto& [from, writer, request, answered, reply, starts] = *question;
+  auto& [from, writer, request, answered, reply, starts, asked_at] = *question;
+  notice_lateness(*question);
   if (starts != starts_) return answer(question, nullptr);
   if (request.epoch().recovery() > volume_->recovery_epoch()) wake_writers();
   if (const auto idle = idle_writers_.find(request.vm()); idle != idle_writers_.end()) {
@@ -144,7 +155,13 @@ void SharedVolume::perform(Pending question) {
              [this, question] { answer(question, nullptr); }, reply.ByteSizeLong()});
 }
 
+void SharedVolume::notice_lateness(const Question& question) const {
+  constexpr Duration kUsualLatency = 50 * kMillisecond;
+  if (late_ && queue_.now() - question.asked_at > kUsualLatency) late_();
+}
+
 void SharedVolume::answer(Pending question, const pb::VolumeReply* reply) {
+  notice_lateness(*question);
   question->answered(question->request, reply);
   questions_.erase(question);
 }

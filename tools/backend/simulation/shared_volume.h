@@ -46,6 +46,12 @@ class SharedVolume {
 
   void set_recorded(Recorded recorded) { recorded_ = std::move(recorded); }
   void set_refused(Refused refused) { refused_ = std::move(refused); }
+  // It is called when a fault begins that may affect the requests of any node.
+  void set_disturbed(std::function<void()> disturbed) { disturbed_ = std::move(disturbed); }
+  // It is called when a request turns out to take much longer than usual.
+  void set_late(std::function<void()> late) { late_ = std::move(late); }
+  // Returns true if no fault affects the node's requests.
+  bool is_healthy_for(NodeId node) const;
   // The node's process `writer` asks; the answer comes through the network, or null after a while.
   void ask(NodeId from, Incarnation writer, pb::VolumeRequest&& request, Answered&& answered);
   // A volume that fails refuses everything until the rule is gone; then its process starts anew.
@@ -81,6 +87,7 @@ class SharedVolume {
     Answered answered;
     pb::VolumeReply reply;
     std::uint64_t starts = 0;  // The value of starts_ when the request arrived.
+    Time asked_at = 0;
   };
   // A closure that holds only this handle and the volume needs no allocation.
   using Pending = std::list<Question>::iterator;
@@ -88,6 +95,7 @@ class SharedVolume {
   void arrive(Pending question);
   void perform(Pending question);
   void answer(Pending question, const pb::VolumeReply* reply);
+  void notice_lateness(const Question& question) const;
   void open();
   // Wakes the idle guests of one node, or of all.
   void wake_writers(std::optional<NodeId> node = std::nullopt);
@@ -101,6 +109,8 @@ class SharedVolume {
   std::unique_ptr<Volume> volume_;
   Recorded recorded_;
   Refused refused_;
+  std::function<void()> disturbed_;
+  std::function<void()> late_;
   StorageRules rules_;
   std::list<Question> questions_;              // until they are answered or lost
   std::deque<std::function<void()>> held_up_;  // by a stall

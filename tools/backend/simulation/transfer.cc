@@ -4,6 +4,7 @@
 
 #include "cluster/vm/task_result.h"
 #include "tools/backend/simulation/guest_runner.h"
+#include "tools/backend/simulation/progress_audit.h"
 #include "tools/backend/simulation/wire.h"
 
 namespace failsim::sim {
@@ -153,6 +154,7 @@ void Receiver::begin_check() {
 void Receiver::verified() {
   const bool match = matches();
   host_.observer().image_verified(host_.self(), order_.vm, order_.job, match);
+  if (!match) host_.progress_audit().memory_damaged(order_.vm, device().boot_id);
   status_ = pb::TRANSFER_VERIFIED;
   statistics_.set_digest(match ? pb::MigrationStatistics::DIGEST_MATCH
                                : pb::MigrationStatistics::DIGEST_MISMATCH);

@@ -83,7 +83,16 @@ World::World(const WorldConfig& config)
     const Epoch epoch{request.epoch().recovery(), request.epoch().counter()};
     checker_.tell(
         history::VolumeRecord{request.vm(), epoch, request.append().counter(), node, writer});
+    if (request.has_append())
+      progress_audit_.wrote(request.vm(), now(), request.append().progress().interval_ns());
   });
+  volume_.set_disturbed([this] {
+    progress_audit_.note_wait();
+    for (const NodeId node : nodes_) {
+      if (is_on(node)) computer(node)->host().watch_storage();
+    }
+  });
+  volume_.set_late([this] { progress_audit_.note_wait(); });
   volume_.set_refused([this](Code code) {
     if (code == Code::kAccessDenied) checker_.coverage().happened("volume refused a stale epoch");
   });
@@ -123,7 +132,13 @@ void World::check_periodically() {
   check_plans();
   dependency_audit_.sample();
   restart_audit_.sample();
+  progress_audit_.sample();
   queue_.after(kSecond, [this] { check_periodically(); });
+}
+
+void World::note_wrong_clock() {
+  restart_audit_.clock_disturbed();
+  progress_audit_.clock_disturbed();
 }
 
 // Checks S36. The check is skipped in clusters where it would dominate the run.
@@ -145,8 +160,11 @@ void World::check_role_lease(const ClusterState& state, std::uint64_t event_numb
   last_checked_event_ = event_number;
   const pb::EventRecord& event = *state.events().at(event_number);
   if (!is_event(event.kind(), "group-owner") || !checker_.clocks_are_bounded()) return;
-  const std::string reason = event_field(event, "reason").text();
-  if (reason != kOwnerGone && !reason.ends_with(kIsNotUp)) return;
+  const Why reason = reason_of(event);
+  if (reason.is_in_place() ||
+      (reason.code() != Why::OWNER_GONE && reason.code() != Why::NODE_NOT_UP)) {
+    return;
+  }
   const pb::Node* from = state.node_named(event_field(event, "from").text());
   if (from == nullptr || !is_running(from->id())) return;
   const Member& owner = member(from->id());

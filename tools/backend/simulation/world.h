@@ -19,6 +19,7 @@
 #include "cluster/base/names.h"
 #include "cluster/base/pace.h"
 #include "cluster/base/random.h"
+#include "cluster/base/ring.h"
 #include "cluster/base/time.h"
 #include "cluster/member/apply_cache.h"
 #include "node/incident/action_log.h"
@@ -30,6 +31,7 @@
 #include "tools/backend/simulation/host.h"
 #include "tools/backend/simulation/network.h"
 #include "tools/backend/simulation/process.h"
+#include "tools/backend/simulation/progress_audit.h"
 #include "tools/backend/simulation/restart_audit.h"
 #include "tools/backend/simulation/shared_volume.h"
 #include "tools/backend/simulation/simulated_power.h"
@@ -206,6 +208,7 @@ class World {
 
  private:
   void check_periodically();
+  void note_wrong_clock();
   void check_plans();
   void check_role_lease(const ClusterState& state, std::uint64_t event_number);
   struct Seat {
@@ -255,6 +258,9 @@ class World {
   Trace trace_;
   Network network_;
   SharedVolume volume_;
+  // Guests report to it until they are destroyed.
+  ProgressAudit progress_audit_{*this, config_.host.quantum,
+                                config_.pace != Pace::kPlain || Ring::of(config_.nodes)};
   history::Checker checker_;
   std::uint64_t last_checked_event_ = 0;
   Failpoints failpoints_;

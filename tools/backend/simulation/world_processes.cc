@@ -21,8 +21,9 @@ HostWorld World::host_world() {
     Process* running = process(node);
     return running == nullptr ? nullptr : running->shared_host();
   };
-  return HostWorld{queue_,       network_,     volume_, checker_,         config_.host,
-                   dirty_rates_, breakpoints_, host_of, config_.mistakes, restart_audit_};
+  return HostWorld{queue_,           network_,       volume_,        checker_,
+                   config_.host,     dirty_rates_,   breakpoints_,   host_of,
+                   config_.mistakes, restart_audit_, progress_audit_};
 }
 
 bool World::create_process(NodeId node, const Process::Prepare& prepare) {
@@ -45,7 +46,7 @@ bool World::create_process(NodeId node, const Process::Prepare& prepare) {
   config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
   if (config_.nodes >= config_.apply_cache_from_nodes) config.apply_cache = &apply_cache_;
   config.wall_time_origin_ns = config_.wall_time_origin + seat.machine.clock.wall_offset();
-  if (seat.machine.clock.wall_offset() != 0) restart_audit_.clock_disturbed();
+  if (seat.machine.clock.wall_offset() != 0) note_wrong_clock();
   const std::uint32_t instance = std::exchange(seat.reserved_instance, std::nullopt)
                                      .value_or(static_cast<std::uint32_t>(random_.next()));
   config.random_seed = stream(config_.seed, Purpose::kMembers, node) ^ instance;
@@ -64,6 +65,7 @@ bool World::create_process(NodeId node, const Process::Prepare& prepare) {
       [this](const Member& member, std::uint64_t event) {
         check_role_lease(member.state(), event);
         restart_audit_.event_applied(member.state(), event);
+        progress_audit_.event_applied(member.state(), event);
       },
       config_.listener};
   seat.process = Process::start(given, config, *seat.disk, seat.memory_bytes, instance, prepare,
@@ -252,7 +254,7 @@ const Member& World::member(NodeId node) const {
 
 void World::clock_changed(NodeId node) {
   checker_.clock_rate(node, seats_.at(node).machine.clock.ppm());
-  if (seats_.at(node).machine.clock.ppm() != 0) restart_audit_.clock_disturbed();
+  if (seats_.at(node).machine.clock.ppm() != 0) note_wrong_clock();
   if (is_on(node)) computer(node)->clock_changed();
 }
 

@@ -118,6 +118,19 @@ inline constexpr Rule kRules[] = {
      "The bytes that a live migration records as sent, in total and for each round, are bytes that "
      "its target has received. A successful migration lists its last round",
      "This invariant is checked only in the simulation"},
+    {"S42",
+     "The outages of a VM cover every gap in its guest's completed writes that is longer than "
+     "`GuestWaitThreshold`, within one write interval and 100 ms for each. An outage that is no "
+     "estimate lies "
+     "within such gaps",
+     "This invariant is checked only in the simulation with the quick pace, until a wall clock is "
+     "wrong"},
+    {"S43",
+     "If no problem is listed, every VM that should run completes its writes and has correct "
+     "memory, "
+     "or the cluster has not had time to learn otherwise",
+     "This invariant is checked only in the simulation with the quick pace, until a wall clock is "
+     "wrong"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

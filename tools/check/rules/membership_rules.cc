@@ -14,7 +14,7 @@ void MembershipRules::take(const EventApplied& fact) {
   }
   if (!is_event(event.kind(), "owner")) return;
   const std::string& reason = event_field(event, "reason").text();
-  if (reason == kLiveMigration) return;
+  if (reason_code(event) == Why::LIVE_MIGRATION) return;
   placements_.given(vm_of(event), event.node(), reason, standing_.findings);
 }
 
@@ -43,11 +43,11 @@ void MembershipRules::take_trouble(const pb::EventRecord& event) {
   } else if (is_event(event.kind(), "node-state")) {
     const bool is_up = event_field(event, "to").named().value() == pb::NODE_UP;
     if (is_up) troubles_.is_up(node, standing_.event_time, standing_.findings);
-    if (event_field(event, "reason").text() == kProcessJoined) troubles_.joined(node);
+    if (reason_code(event) == Why::PROCESS_JOINED) troubles_.joined(node);
   } else if (is_event(event.kind(), "vm-created") || is_event(event.kind(), "group-created")) {
     troubles_.owned(event.object());
   } else if (is_event(event.kind(), "owner") || is_event(event.kind(), "group-owner")) {
-    if (is_event(event.kind(), "owner") && is_failover(event_field(event, "reason").text())) {
+    if (is_event(event.kind(), "owner") && is_failover(event)) {
       troubles_.failed_over(event.object(), event_field(event, "from").text(), standing_.findings);
     }
     troubles_.owned(event.object());

@@ -55,7 +55,7 @@ void PolicyRules::take(const EventApplied& fact) {
   } else if (is_event(event.kind(), "group-moves")) {
     policies_.migrates(group_of(event));
   } else if (is_event(event.kind(), "group-owner")) {
-    const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
+    const bool is_failover = failsim::is_failover(event);
     policies_.given(group_of(event), standing_.names.node(event.node()), is_failover,
                     standing_.event_time, standing_.findings);
   } else if (is_event(event.kind(), "vm-deleted")) {
@@ -66,7 +66,7 @@ void PolicyRules::take(const EventApplied& fact) {
     const std::uint32_t to = event_field(event, "to").named().value();
     if (to == static_cast<std::uint32_t>(MigrationState::kSetup)) policies_.migrates(vm_of(event));
   } else if (is_event(event.kind(), "owner")) {
-    const bool is_failover = failsim::is_failover(event_field(event, "reason").text());
+    const bool is_failover = failsim::is_failover(event);
     policies_.given(vm_of(event), standing_.names.node(event.node()), is_failover,
                     standing_.event_time, standing_.findings);
   }

@@ -6,12 +6,14 @@
 
 #include <unistd.h>
 
+#include "node/incident/account.h"
 #include "tools/analysis/whatif/answer.h"
 #include "tools/analysis/whatif/question.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/record_section.h"
+#include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/operations/store_content.h"
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
@@ -72,6 +74,11 @@ whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments
     if (!cluster.has_quorum) {
       cluster.warnings.emplace_back(
           "The cluster has no quorum now. These results are for its last state with quorum.");
+    }
+    for (const std::string& fault :
+         incident::faults_beyond_state(cluster_evidence(context.directory()))) {
+      cluster.has_hidden_faults = true;
+      cluster.warnings.push_back("These results leave out an active fault: " + fault);
     }
     return cluster;
   }
@@ -150,7 +157,7 @@ int what_if(Context& context, const Arguments& arguments) {
   }
   const auto answer = report_answer(context, arguments, whatif::answer_to(question, cluster));
   if (!context.json()) std::cout << whatif::as_text(answer, screen_of(STDOUT_FILENO)) << std::flush;
-  return answer.requirement && !answer.requirement->failed.empty() ? kExitFailed : 0;
+  return answer.requirement && !answer.requirement->is_met() ? kExitFailed : 0;
 }
 
 }  // namespace

@@ -39,8 +39,7 @@ void PastValues::undo(const pb::EventRecord& event) {
 
 // A failover waits until the former guest is certainly frozen or dead.
 bool PastValues::enter_failover(const pb::EventRecord& event) {
-  if (!is_event(event.kind(), "owner") || !is_failover(event_field(event, "reason").text()))
-    return false;
+  if (!is_event(event.kind(), "owner") || !is_failover(event)) return false;
   undo(event);
   values_[{"vm", vm_of(event), "executing"}] = "false";
   values_[{"vm", vm_of(event), "executes_on"}] = "none";

@@ -35,7 +35,7 @@ TEST_P(FalseDetection, DoesNotOccurInAnHour) {
     return world.checker().coverage().counts().contains("node Down");
   };
   EXPECT_FALSE(was_any_node_down());
-  EXPECT_TRUE(world.checker().violations().empty());
+  for (const auto& violation : world.checker().violations()) ADD_FAILURE() << violation.text;
   EXPECT_GE(busy.migrations(), 10U);
 
   world.run_for(kLongestFreeze);

@@ -63,7 +63,7 @@ auto has(const Texts&... texts) {
 }
 
 TEST(Account, OfAHealthyClusterIsAnAllClear) {
-  EXPECT_EQ(account_of(after({})).headline, "No incident is recorded. Nothing is wrong now.");
+  EXPECT_EQ(account_of(after({})).headline(), "No incident is recorded. Nothing is wrong now.");
 }
 
 TEST(Account, FoldsVmsAndNamesTheSettingsAsTheyWereThen) {
@@ -80,7 +80,7 @@ TEST(Account, FoldsVmsAndNamesTheSettingsAsTheyWereThen) {
                         "HV02 lost power (fault 1).", "HV02 missed 20 heartbeats and was isolated",
                         "SameSubnetThreshold = 20", "ResiliencyDefaultPeriod = 4 min",
                         "24 VMs failed over to HV01 and HV03.", "BootTime = 5 s",
-                        "24 VMs restarted after 4 min 2", "sql is still down after 5 min"));
+                        "24 VMs restarted after 4 min 2", "sql is still down after up to 5 min"));
   EXPECT_LE(std::ranges::count(text, '\n'), 24);
 }
 
@@ -140,7 +140,7 @@ TEST(Account, KeepsConsecutiveFaultsOfOneNodeApart) {
        "do: migrate web --to HV02", "pause: 2s", "do: node kill HV02", "pause: 3s"});
   EXPECT_THAT(causes_for(evidence, "web"),
               ElementsAre("HV02 froze (fault 1).", "HV02 lost power (fault 2).",
-                          "An operator requested a move.", "An operator killed HV02."));
+                          "An operator requested a move of web.", "An operator killed HV02."));
   EXPECT_THAT(text_of(evidence, present_of(evidence) - kSecond),
               AllOf(has("killed HV02"), Not(has("fault 2"))));
 }
@@ -246,7 +246,7 @@ TEST(Account, CoversRolesWithoutAVm) {
              "pause: 1s", "do: group offline app", "pause: 1s"});
   EXPECT_THAT(causes_for(evidence, "app"),
               ElementsAre("An operator made the resource engine fail.",
-                          "HV03 lost power (fault 1).", "An operator requested a move."));
+                          "HV03 lost power (fault 1).", "An operator requested a move of app."));
   EXPECT_TRUE(account_of(evidence).is_all_clear);
 }
 
@@ -284,6 +284,8 @@ TEST(Account, BlamesAStopForTheVmsThatCannotLeaveAPausedNode) {
 TEST(EstimatedOutage, IsStillCorrectedAfterADelayedReport) {
   ClusterState state = after({}).state;
   pb::Vm vm = *state.vm("web");
+  vm.clear_created_wall_ns();
+  vm.clear_in_service_ns();
   pb::Outage& estimate = *vm.add_outages();
   estimate.set_start_ns(20);
   estimate.set_end_ns(90);

@@ -24,7 +24,9 @@ class ScenarioGenerator {
  public:
   explicit ScenarioGenerator(std::uint64_t seed) : seed_(seed), dice_(seed) {}
 
-  std::string scenario() {
+  const fault::Kind& kind() const { return kind_; }
+
+  std::string scenario(bool outlasts_fault) {
     std::string text = cluster() + "steps:\n";
     text += "  - do: vm reset " + vm() + "\n  - pause: 4s\n";
     text += migration();
@@ -33,17 +35,16 @@ class ScenarioGenerator {
         dice_.time(detection_ / 2, dice_.chance(50) ? 3 * detection_ : lease_ + 4 * detection_);
     text += "  - fault: " + fault_line(kind_) + " for=" + in_text(duration) + "\n";
     text += migration();
-    // Some runs end while the fault is still active.
-    const Duration rest = dice_.chance(20) ? dice_.time(duration / 2, duration)
-                                           : duration + lease_ + 4 * detection_ + 15 * kSecond;
+    const Duration rest = !outlasts_fault && dice_.chance(20)
+                              ? dice_.time(duration / 2, duration)
+                              : duration + lease_ + 4 * detection_ + 15 * kSecond;
     return text + "  - pause: " + in_text(rest) + "\n";
   }
 
  private:
   std::string cluster() {
     std::string text =
-        "failsim: 2\nrecovery: 0s\nguest-quantum: 500ms\nseed: " + std::to_string(seed_) +
-        "\nnodes: " + std::to_string(nodes_) + "\n";
+        "seed: " + std::to_string(seed_) + "\nnodes: " + std::to_string(nodes_) + "\n";
     if (nodes_ % 2 == 0 && dice_.chance(70)) text += "witness: " + pick({"share", "disk"}) + "\n";
     text += "virtual-only: true\n";
     if (dice_.chance(20)) text += "networks: 2\n";
@@ -136,7 +137,7 @@ class ScenarioGenerator {
   Duration lease_ = detection_;
 };
 
-// Listens to the simulated hypervisors, which know nothing of the cluster's outages.
+// Listens to the simulated hypervisors and the volume, which know nothing of the cluster's outages.
 class GapRecorder final : public history::Sink {
  public:
   explicit GapRecorder(TrialRun& run) : run_(run) {}
@@ -149,6 +150,10 @@ class GapRecorder final : public history::Sink {
       stop(guests_.at(stops->vm), stops->node, now);
     } else if (const auto* ended = std::get_if<history::ProcessEnded>(&fact)) {
       for (auto& [vm, guest] : guests_) stop(guest, ended->node, now);
+    } else if (const auto* record = std::get_if<history::VolumeRecord>(&fact)) {
+      // The writes of an idle guest are reported together, and were all in time.
+      if (record->counter != 0 && record->count == 1) close_wait(record->vm, now);
+      if (record->counter != 0) last_writes_[record->vm] = now;
     } else if (std::holds_alternative<history::FaultInjected>(fact) && run_.fault_ns == 0) {
       run_.fault_ns = sim::kWallTimeOrigin + now;
     }
@@ -156,6 +161,7 @@ class GapRecorder final : public history::Sink {
 
   void finish(Time now) {
     for (const auto& [vm, guest] : guests_) close_gap(vm, now);
+    for (const auto& [vm, time] : last_writes_) close_wait(vm, now);
   }
 
  private:
@@ -175,15 +181,23 @@ class GapRecorder final : public history::Sink {
     gaps.push_back({sim::kWallTimeOrigin + guest->second.until, sim::kWallTimeOrigin + now});
   }
 
+  void close_wait(const std::string& vm, Time now) {
+    std::vector<Gap>& waits = run_.waits[vm];
+    const auto last = last_writes_.find(vm);
+    if (last == last_writes_.end() || now - last->second < run_.quantum * 3 / 2) return;
+    waits.push_back({sim::kWallTimeOrigin + last->second, sim::kWallTimeOrigin + now});
+  }
+
   TrialRun& run_;
   std::map<std::string, Guest> guests_;
+  std::map<std::string, Time> last_writes_;
 };
 
-}  // namespace
-
-TrialRun trial_run(std::uint64_t seed) {
+TrialRun run_of(const std::string& text, const fault::Kind& kind, Duration quantum) {
   TrialRun run;
-  run.scenario = ScenarioGenerator(seed).scenario();
+  run.scenario = "failsim: 2\nrecovery: 0s\nguest-quantum: " + in_text(quantum) + "\n" + text;
+  run.quantum = quantum;
+  run.delays_storage = kind.place == fault::Place::kVolume;
   const scenario::Loaded loaded = scenario::read_scenario("trial.yaml", run.scenario, "");
   if (!loaded.problems.empty()) {
     run.error = loaded.problems.front();
@@ -193,10 +207,33 @@ TrialRun trial_run(std::uint64_t seed) {
   const scenario::Outcome outcome =
       run_virtual(*loaded.scenario, {.sink = &recorder, .evidence = &run.evidence});
   recorder.finish(outcome.duration);
-  if (run.fault_ns == 0)
-    run.error = outcome.violations.empty() ? "The fault was not injected."
-                                           : outcome.violations.front().text;
+  if (run.fault_ns == 0) run.error = "The fault was not injected.";
+  for (const auto& violation : outcome.violations) {
+    if (run.fault_ns == 0 || violation.label == "S42" || violation.label == "S43")
+      run.error = violation.text;
+  }
   return run;
+}
+
+}  // namespace
+
+TrialRun trial_run(std::uint64_t seed, bool outlasts_fault) {
+  ScenarioGenerator generator(seed);
+  return run_of(generator.scenario(outlasts_fault), generator.kind(), 500 * kMillisecond);
+}
+
+TrialRun crossing_run(const fault::Kind& kind, const test::Situation& situation) {
+  std::string text =
+      "virtual-only: true\nnodes: 5\n"
+      "settings: {MigrationSetupTime: 200, SameSubnetThreshold: 8}\n"
+      "vms:\n  web: {memory: 32MiB, dirty-rate: 1MiB/s, modelled: true, owner: node-1}\n"
+      "steps:\n  - pause: 1s\n  - ";
+  if (!situation.state.empty()) {
+    text += "do: migrate web --to node-2 --bandwidth 64MiB/s\n  - when: migration(web).state == " +
+            std::string(situation.state) + "\n    ";
+  }
+  return run_of(text + "fault: " + test::crossing_fault(kind, situation) + "\n  - pause: 25s\n",
+                kind, 100 * kMillisecond);
 }
 
 }  // namespace failsim::incident

@@ -15,8 +15,8 @@ namespace failsim::incident {
 namespace {
 
 constexpr Duration kTolerance = 100 * kMillisecond;
+constexpr Duration kWaitThreshold = 2 * kSecond;
 constexpr Duration kLongestBlackout = 300 * kMillisecond;
-constexpr Duration kLongestUnreported = 2 * kSecond;
 
 struct Tally {
   int runs = 0;
@@ -27,7 +27,7 @@ struct Tally {
   int wrong = 0;
   int gaps = 0;
   int missed = 0;
-  int unreported = 0;
+  int prolonged = 0;
   int estimates = 0;
   int overstated = 0;
 };
@@ -60,8 +60,15 @@ class Comparison {
     for (const auto& [vm, gaps] : run_.gaps) {
       for (const Gap& gap : gaps) {
         ++tally_.gaps;
-        check_gap(account, vm, gap);
+        check_gap(vm, gap, kTolerance);
         if (gap.to == account.now_ns && account.is_all_clear) objections_ += "A false all-clear.\n";
+      }
+      // The guest was still within its rhythm for up to one quantum at each end. A wait below
+      // the threshold may follow a pause.
+      for (const Gap& wait : run_.waits.at(vm)) {
+        if (wait.to - wait.from > kWaitThreshold + run_.quantum + kTolerance)
+          check_gap(vm, wait,
+                    2 * run_.quantum + kTolerance + (run_.delays_storage ? kWaitThreshold : 0));
       }
     }
     ++tally_.runs;
@@ -70,18 +77,9 @@ class Comparison {
   }
 
  private:
-  // An active fault can keep a node from reporting the latest pause of a guest. The account must
-  // then warn of that, and such pauses are counted apart.
-  void check_gap(const Account& account, const std::string& vm, const Gap& gap) {
-    if (gap.to - gap.from - overlap(reported_[vm], gap) <= kTolerance) return;
-    const bool warns =
-        account_text(to_json(account)).find("latest outages may be missing") != std::string::npos;
-    if (warns && !account.is_all_clear && gap.to == run_.gaps.at(vm).back().to &&
-        gap.from > account.now_ns - kLongestUnreported) {
-      ++tally_.unreported;
-    } else {
+  void check_gap(const std::string& vm, const Gap& gap, Duration tolerance) {
+    if (gap.to - gap.from - overlap(reported_[vm], gap) > tolerance)
       object(tally_.missed, "missed", vm, gap);
-    }
   }
 
   void check_cause(const Cause& cause, const Interruption& one, const Gap& interval) {
@@ -109,7 +107,10 @@ class Comparison {
         static_cast<Duration>(
             run_.evidence.state.property(ObjectKind::kVm, one.name, "BootTime").number()) *
         kMillisecond;
-    const Duration excess = interval.to - interval.from - overlap(run_.gaps.at(one.name), interval);
+    const Duration excess = interval.to - interval.from -
+                            std::max(overlap(run_.gaps.at(one.name), interval),
+                                     overlap(run_.waits.at(one.name), interval) +
+                                         (run_.delays_storage ? run_.quantum : 0));
     if (excess > kTolerance + (one.restarted || one.end_ns == 0 ? boot : 0))
       object(tally_.overstated, "too long by " + std::to_string(excess / kMillisecond) + " ms",
              one.name, interval);
@@ -140,15 +141,37 @@ std::vector<std::uint64_t> seeds_from(std::uint64_t first, std::uint64_t runs,
   return seeds;
 }
 
+// Returns the objections, followed by the scenario and its account, or nothing.
+std::string judge(const TrialRun& run, Tally& tally) {
+  if (!run.error.empty()) return run.error + "\n" + run.scenario;
+  const Account account = account_of(run.evidence);
+  const std::string objections = Comparison(run, tally).objections_to(account);
+  return objections.empty() ? "" : objections + run.scenario + account_text(to_json(account));
+}
+
+// An active fault can keep a node from reporting the latest pause of a guest. The account must then
+// warn of that, and the run goes on until the nodes have reported.
+bool awaits_reports(const TrialRun& run) {
+  Tally alone;
+  if (judge(run, alone).empty() || alone.missed == 0 ||
+      alone.unnamed + alone.wrong + alone.overstated != 0) {
+    return false;
+  }
+  const Account account = account_of(run.evidence);
+  return !account.is_all_clear &&
+         account_text(to_json(account)).find("latest outages may be missing") != std::string::npos;
+}
+
 void run_trial(const std::vector<std::uint64_t>& seeds) {
   Tally tally;
   for (const std::uint64_t seed : seeds) {
-    const TrialRun run = trial_run(seed);
-    const Account account = run.error.empty() ? account_of(run.evidence) : Account();
-    const std::string objections =
-        run.error.empty() ? Comparison(run, tally).objections_to(account) : run.error + "\n";
-    if (!objections.empty())
-      ADD_FAILURE() << objections << run.scenario << account_text(to_json(account));
+    TrialRun run = trial_run(seed);
+    if (awaits_reports(run)) {
+      ++tally.prolonged;
+      run = trial_run(seed, true);
+    }
+    if (const std::string objections = judge(run, tally); !objections.empty())
+      ADD_FAILURE() << objections;
   }
   std::cout << tally.runs << " runs, " << tally.runs_with_outages
             << " with outages from their fault\n"
@@ -156,7 +179,7 @@ void run_trial(const std::vector<std::uint64_t>& seeds) {
             << " from operations; " << tally.unnamed << " without a cause, " << tally.wrong
             << " with a wrong cause\n"
             << tally.gaps << " gaps in execution, " << tally.missed << " missed, "
-            << tally.unreported << " not yet reported; " << tally.estimates
+            << tally.prolonged << " runs prolonged; " << tally.estimates
             << " outages are upper bounds, " << tally.overstated << " others are too long\n";
   EXPECT_GT(tally.caused, 0);
 }
@@ -175,6 +198,17 @@ TEST(IncidentTrial, NamesTheFaultInRareSituations) {
 // These runs end after a crash during a blackout, and while a reachable node has no lease.
 TEST(IncidentTrial, BoundsOutagesThatNoNodeHasMeasured) {
   run_trial({100260, 100436, 100489});
+}
+
+TEST(IncidentTrial, AgreesWithTheJournalForEveryKindOfFaultInEveryPhase) {
+  Tally tally;
+  for (const fault::Kind& kind : fault::kinds()) {
+    for (const test::Situation& situation : test::kSituations) {
+      const std::string objections = judge(crossing_run(kind, situation), tally);
+      if (!objections.empty()) ADD_FAILURE() << objections;
+    }
+  }
+  EXPECT_GT(tally.runs_with_outages, tally.runs / 3);
 }
 
 TEST(DeepIncidentTrial, NamesTheFaultInFiveHundredRuns) {

@@ -111,10 +111,10 @@ class DisruptionSearch {
   void check_volume(const incident::Record& offline) {
     const std::string volume = bare_name(offline.object());
     const std::int64_t time = history_.time_of(offline);
-    Disruption one{{"volume", "volume " + volume +
-                                  " went offline: " + reason_clause(field(offline, "reason"))},
-                   kDamage,
-                   offline.object()};
+    Disruption one{
+        {"volume", "volume " + volume + " went offline: " + reason_clause(reason_of(offline))},
+        kDamage,
+        offline.object()};
     if (offline.context().is_requested()) {
       const Sent* sent = history_.last_accepted({}, time);
       if (sent != nullptr && sent->intent.names(volume)) one.nature = kIntended;
@@ -143,8 +143,8 @@ class DisruptionSearch {
       if (is(*event, "group-owner") || is(*event, "group-cannot-leave")) is_ordinary = false;
       if (is(*event, "group-moves")) is_ordinary = true;
       if (is(*event, "vm-moves")) {
-        is_ordinary = !event->context().is_requested() &&
-                      field(*event, "reason").find(kIsDrainedByForce) == std::string::npos;
+        is_ordinary =
+            !event->context().is_requested() && reason_code(*event) != Why::NODE_DRAINED_BY_FORCE;
       }
     }
     return is_ordinary;
@@ -155,7 +155,8 @@ class DisruptionSearch {
   bool is_routine(const incident::Interruption& one) const {
     if (one.kind == "Offline" || one.kind == "Offline Move") return is_ordinary_move(one);
     const bool is_pause = one.kind == "Live Migration" || one.kind == "Storage" ||
-                          one.kind == "Host Frozen" || one.kind == "Lease Expired";
+                          one.kind == "Host Frozen" || one.kind == "Lease Expired" ||
+                          one.kind == "Page Wait";
     return is_pause && !one.restarted;
   }
 
@@ -169,7 +170,8 @@ class DisruptionSearch {
         cause == Kind::kOperator || (cause == Kind::kCluster && history_.lost_nodes.empty());
     if (!is_own || is_routine(one) || !history_.run.start.roles.contains(role)) return;
 
-    const std::int64_t time = cluster_.plain_time(one.start_ns);
+    // An outage begins with the guest's last write, which may be older than its cause.
+    const std::int64_t time = cluster_.plain_time(std::max(one.start_ns, incident.start_ns));
     const OwnStop* stop = history_.stop_of(one.from, time);
     const Sent* own = history_.last_accepted({"", one.name}, time);
     const Sent* drain = history_.last_accepted({"pauseNode", one.from}, time);

@@ -128,8 +128,7 @@ std::map<std::string, const Sent*> requested_moves(const RunHistory& history) {
     if (!is(*event, "owner") && !is(*event, "group-owner")) continue;
     moves.erase(role);
     const Sent* sent = history.last_accepted({std::string(kRoleMove), bare_name(role)}, time);
-    if (sent != nullptr && sent->request->time_ns > automatic_at[role] &&
-        !is_failover(field(*event, "reason")))
+    if (sent != nullptr && sent->request->time_ns > automatic_at[role] && !is_failover(*event))
       moves[role] = sent;
   }
   return moves;

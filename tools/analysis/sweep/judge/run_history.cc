@@ -127,8 +127,7 @@ void RunHistory::find_struck_roles() {
   }
   for (const incident::Record* event : events) {
     const bool is_lost = (is(*event, "owner") || is(*event, "group-owner")) &&
-                         is_failover(field(*event, "reason")) &&
-                         lost_nodes.contains(field(*event, "from"));
+                         is_failover(*event) && lost_nodes.contains(field(*event, "from"));
     if (is_lost) struck_roles.insert(bare_name(event->object()));
   }
 }

@@ -112,7 +112,7 @@ std::vector<Problem> single_run_warnings(const Trial& trial) {
   if (!trial.doubt && !run.missed_fault.empty()) warnings.push_back({"missed", run.missed_fault});
   if (const auto left = account_before_healing(run)) {
     warnings.push_back(
-        {"active fault", "a fault was still active when the program ended. " + left->headline});
+        {"active fault", "a fault was still active when the program ended. " + left->headline()});
   }
   return warnings;
 }

@@ -73,7 +73,7 @@ std::string account_markup(const RunView& view, const incident::Account& account
   std::vector<const incident::Incident*> shown;
   shown.reserve(account.incidents.size());
   for (const incident::Incident& one : account.incidents) shown.push_back(&one);
-  std::string headline = account.headline;
+  std::string headline = account.headline();
   if (shown.size() > kIncidentsShown) {
     headline += " Only the " + std::to_string(kIncidentsShown) + " most serious entries are shown.";
     std::ranges::stable_sort(shown, std::greater(), &incident::Incident::impact);

@@ -78,8 +78,11 @@ struct EventText {
     return event.has_succeeded ? "storage probe succeeded" : "storage probe failed";
   }
   std::string operator()(const GuestPause& event) const {
-    return "guest " + event.vm + (event.until == 0 ? " pauses: " : " resumes after ") +
-           pb::Outage::Cause_Name(event.cause);
+    return "guest " + event.vm + (event.pause.end_ns() == 0 ? " pauses: " : " resumes after ") +
+           pb::Outage::Cause_Name(event.pause.cause());
+  }
+  std::string operator()(const StorageSilence& event) const {
+    return event.since_ns == 0 ? "storage answers again" : "storage does not answer";
   }
 };
 
