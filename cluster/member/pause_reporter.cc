@@ -107,7 +107,9 @@ std::int64_t PauseReporter::oldest_unrecorded(const ClusterState& state) const {
 
 pb::PeerMessage::Report PauseReporter::report(const ClusterState& state, Time now) {
   pb::PeerMessage::Report report;
-  if (storage_silent_ns_ == 0 && !is_storage_silent(*state.node(self_))) storage_silent_ns_.reset();
+  const pb::Node* own = state.node(self_);  // A new node may not have learned of itself yet.
+  if (storage_silent_ns_ == 0 && (own == nullptr || !is_storage_silent(*own)))
+    storage_silent_ns_.reset();
   if (storage_silent_ns_) report.set_storage_silent_ns(*storage_silent_ns_);
   // No entry tells this node when an open wait can be replaced.
   bool is_open = storage_silent_ns_.has_value();
