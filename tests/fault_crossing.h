@@ -30,7 +30,7 @@ inline constexpr Situation kSituations[] = {
 inline std::string harsh_value(const fault::Parameter& parameter) {
   if (parameter.unit == fault::Unit::kTerms) return "1*kill";
   const std::int64_t wanted = parameter.unit == fault::Unit::kSize     ? std::int64_t{4} << 30
-                              : parameter.unit == fault::Unit::kRate   ? 64 * 1024
+                              : parameter.unit == fault::Unit::kRate   ? std::int64_t{64} * 1024
                               : parameter.unit == fault::Unit::kChoice ? 0
                               : parameter.unit <= fault::Unit::kSignedDuration ? 2500 * kMillisecond
                                                                                : 500;

@@ -224,6 +224,7 @@ bool holds_next_guest(const Change& change, const pb::Vm& vm) {
 }
 
 void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause cause) {
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): The row is about to be replaced.
   const std::string name = vm.name();
   Outages outages(vm.outages().begin(), vm.outages().end());
   end_outage(change, vm, outages.back());
@@ -295,6 +296,26 @@ void record_pauses(Change& change, const pb::GuestPauses& measured) {
   put_outages(change, vm, *std::move(outages));
 }
 
+// A lost guest that the journal does not know has never written, so its whole life was an outage.
+void record_silent_guest(Change& change, const pb::Command::VmStep& step) {
+  const pb::Vm* vm = step.history().empty() ? nullptr : change.state().vm(step.vm());
+  if (vm == nullptr || vm->outages().empty() || open_outage(*vm) != nullptr) return;
+  Outages outages(vm->outages().begin(), vm->outages().end());
+  pb::Outage& last = outages.back();
+  const pb::GuestPauses& writer = *step.history().rbegin();
+  const std::int64_t began = std::max(
+      last.not_before_ns(), outages.size() == 1 ? 0 : outages[outages.size() - 2].end_ns() + 1);
+  const bool has_written = std::pair(writer.guest().epoch(), writer.guest().boot_id()) >=
+                           std::pair(last.guest().epoch(), last.guest().boot_id());
+  if (has_written || !last.restarted() || began < writer.last_write_ns() ||
+      last.start_ns() - began < 2 * writer.write_interval_ns()) {
+    return;
+  }
+  last.set_start_ns(began);
+  last.set_is_estimate(true);
+  put_outages(change, *vm, std::move(outages));
+}
+
 }  // namespace
 
 void settle_outages(Change& change) {
@@ -310,6 +331,7 @@ void settle_outages(Change& change) {
   if (change.version() >= ApplyVersion::kWitnesses) {
     for (const pb::GuestPauses& guest : change.command().vm_step().history())
       record_pauses(change, guest);
+    record_silent_guest(change, change.command().vm_step());
   }
   for (const NodeId node : change.nodes_that_came_or_went()) {
     for (const pb::Vm* group : state.groups_on(node)) {

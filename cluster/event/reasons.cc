@@ -96,10 +96,10 @@ constexpr ReasonRow kReasonRows[] = {
 };
 
 consteval bool has_row_for_every_code() {
-  int next = 0;
-  return std::ranges::all_of(kReasonRows,
-                             [&](const ReasonRow& row) { return row.code == next++; }) &&
-         next == Why::Code_ARRAYSIZE;
+  for (int code = 0; code < Why::Code_ARRAYSIZE; ++code) {
+    if (kReasonRows[code].code != code) return false;
+  }
+  return std::ssize(kReasonRows) == Why::Code_ARRAYSIZE;
 }
 static_assert(has_row_for_every_code());
 

@@ -280,8 +280,16 @@ class Correction {
         pause.start_ns() < stopped &&
         (vm_.in_service_ns() > stopped || vm_.in_service_ns() <= pause.start_ns());
     const bool is_after_stop = pause.start_ns() >= stopped;
+    const bool was_only_starting =
+        is_after_stop && !is_same_guest(pause.guest(), guest_id_of(vm_)) &&
+        std::ranges::any_of(outages_, [&pause](const pb::Outage& outage) {
+          return !outage.resumed_in_place() && outage.start_ns() <= pause.start_ns() &&
+                 pause.start_ns() < outage.end_ns();
+        });
     if (loss != outages_.end()) {
       if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
+    } else if (was_only_starting) {
+      pause.clear_end_ns();
     } else if (pause.end_ns() == 0 && pause.cause() == pb::Outage::GUEST_FAILURE &&
                was_stopped_next) {
       pause.set_end_ns(stopped);
