@@ -155,13 +155,16 @@ void ProgressAudit::sample() {
   if (version_in_force(state) < ApplyVersion::kWitnesses) return;
   for (auto& [guest, writer] : writers_) {
     const bool is_late = !writer.is_idle && now - kShortestGap > writer.due;
-    if (!is_late && writer.gaps.empty() && writer.damaged_boot == 0 &&
-        now - writer.compared_at < 10 * kTimeToReport) {
-      continue;
-    }
+    const bool is_well = !is_late && writer.gaps.empty() && writer.damaged_boot == 0;
+    if (is_well && now - writer.compared_at < 10 * kTimeToReport) continue;
     const pb::Vm* vm = state.vm_of_guest(guest);
     if (vm == nullptr || vm->only_group()) {
       writer = {};
+      continue;
+    }
+    const std::int64_t last_end = vm->outages().empty() ? 1 : vm->outages().rbegin()->end_ns();
+    if (is_well && last_end != 0 && simulated(last_end) <= writer.compared_at) {
+      writer.compared_at = now;
       continue;
     }
     check_problems(leader, *vm, writer);
@@ -240,7 +243,11 @@ void ProgressAudit::check_problems(NodeId leader, const pb::Vm& vm, Writer& writ
                          quantum_ +
                          Duration{state.cluster_dword("ClusSvcRegroupPruningTimeout")} * kSecond;
   const Time now = world_.now();
-  if (now < writer.next_diagnosis ||
+  // A guest that has only just resumed has not had its turn to write.
+  const Time resumed = vm.outages().empty() || vm.outages().rbegin()->end_ns() == 0
+                           ? 0
+                           : simulated(vm.outages().rbegin()->end_ns());
+  if (now < writer.next_diagnosis || now < resumed + quantum_ + kSecond ||
       now - grace < std::max({since, writer.stops.back().to, leads_since_})) {
     return;
   }
