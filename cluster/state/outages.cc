@@ -220,10 +220,12 @@ class Correction {
     if (!is_same_guest(outage.guest(), measured_.guest()))
       return outages_.push_back(std::move(outage));
     const pb::Outage* unended = unended_pause(measured_);
-    const bool was_lost =
-        (!outage.resumed_in_place() || outage.cause() == pb::Outage::OFFLINE_MOVE) &&
-        (outage.is_estimate() ||
-         (!outage.is_measured() && outage.cause() != pb::Outage::LIVE_MIGRATION));
+    // A guest that is saved and restored on its node keeps its ID.
+    const bool was_saved =
+        outage.cause() == pb::Outage::OFFLINE_MOVE || outage.cause() == pb::Outage::RESTART;
+    const bool was_lost = (!outage.resumed_in_place() || was_saved) &&
+                          (outage.is_estimate() ||
+                           (!outage.is_measured() && outage.cause() != pb::Outage::LIVE_MIGRATION));
     bool is_replaced = false;
     if (was_lost && measured_.last_write_ns() != 0 && unended == nullptr) {
       is_replaced = correct_by_last_write(state_, outage, measured_, shutdown_in(outage));

@@ -295,6 +295,7 @@ void GuestRunner::resume_image() {
 void GuestRunner::present(DeviceState state) {
   guest_ = std::make_unique<Guest>(order_.config, std::move(state), host_.mistakes());
   host_.restart_audit().guest_began(vm_, guest_->device().boot_id, host_);
+  host_.progress_audit().postponed(vm_, write_interval());
   has_begun_ = false;
   phase_ = Phase::kPresent;
   dirty_rate_changed();
@@ -420,7 +421,7 @@ void GuestRunner::throttle(std::uint32_t percent) {
   throttle_percent_ = percent;
   if (!has_quantum_) return;
   await_quantum();
-  host_.progress_audit().slowed(vm_, write_interval());
+  host_.progress_audit().postponed(vm_, write_interval());
 }
 
 // The guest counts in its own time.

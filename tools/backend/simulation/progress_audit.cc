@@ -57,7 +57,7 @@ void ProgressAudit::became_idle(const std::string& guest, Duration interval) {
   writers_[guest].is_idle = true;
 }
 
-void ProgressAudit::slowed(const std::string& guest, Duration interval) {
+void ProgressAudit::postponed(const std::string& guest, Duration interval) {
   Writer& writer = writers_[guest];
   if (world_.now() - kShortestGap <= writer.due) writer.due = world_.now() + interval;
   writer.interval += interval;

@@ -36,8 +36,8 @@ class ProgressAudit {
   void wrote(const std::string& guest, Time at, Duration interval);
   // The guest's writes complete in time until the next call of wrote().
   void became_idle(const std::string& guest, Duration interval);
-  // A guest that is making progress was throttled, and its next write is due after `interval`.
-  void slowed(const std::string& guest, Duration interval);
+  // The guest was throttled or replaced. Unless it is late, its next write is due after `interval`.
+  void postponed(const std::string& guest, Duration interval);
   // Storage or a page is late.
   void note_wait();
   void memory_damaged(const std::string& guest, std::uint64_t boot_id);
