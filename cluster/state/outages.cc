@@ -290,15 +290,14 @@ class Correction {
         });
     if (loss != outages_.end()) {
       if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
-    } else if (was_only_starting) {
-      pause.clear_end_ns();
     } else if (pause.end_ns() == 0 && pause.cause() == pb::Outage::GUEST_FAILURE &&
                was_stopped_next) {
       pause.set_end_ns(stopped);
     } else if (is_after_stop && pause.start_ns() < vm_.in_service_ns()) {
       pause.set_start_ns(vm_.in_service_ns());
       if (!is_same_guest(pause.guest(), guest_id_of(vm_))) pause.clear_end_ns();
-    } else if (is_after_stop && !is_in_service(state_, vm_) && open_outage(vm_) == nullptr) {
+    } else if (was_only_starting ||
+               (is_after_stop && !is_in_service(state_, vm_) && open_outage(vm_) == nullptr)) {
       pause.clear_end_ns();
     }
     if (pause.end_ns() < pause.start_ns()) pause.clear_end_ns();
