@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cluster/planner/order.h"
+#include "cluster/event/reasons.h"
 #include "cluster/state/resource_transition.h"
 
 namespace failsim {
