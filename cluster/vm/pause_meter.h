@@ -3,7 +3,7 @@
 // A guest can be stopped by its host, for example without a lease, and every such stop is a pause.
 // It can also wait for a disk write or for a page. That is normal, and becomes a pause only if the
 // waits between two completed writes add up to the threshold. The pause then begins with the first
-// of these waits. It goes on until a write completes in time, so a slow disk is one long pause.
+// of these waits. It lasts until a write completes in time, so a slow disk is one long pause.
 //
 // Time in which the guest is stopped never counts as waiting. A host that was frozen must call
 // stop() before anything else, and then does not blame its disk.
