@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/planner/order.h"
 #include "cluster/event/reasons.h"
+#include "cluster/planner/order.h"
 #include "cluster/state/resource_transition.h"
 
 namespace failsim {
