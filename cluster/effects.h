@@ -61,6 +61,7 @@ struct GuestReport {
   TaskId lease_change = 0;        // from the latest order that the hypervisor has performed
   // The Cluster Shared Volume said this about the VM's guests when this one registered.
   std::vector<pb::GuestPauses> history = {};
+  std::int64_t running_ns = 0;  // PauseMeter::running_ns()
 };
 
 // A guest on this node makes no progress although it should (vm/pause_meter.h). The hypervisor

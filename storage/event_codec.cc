@@ -28,7 +28,8 @@ struct Encoder {
     to.mutable_client_reads()->set_token(event.token);
   }
   void operator()(const GuestReport& event) const {
-    const auto& [vm, epoch, boot_id, condition, task_result, error, lease_change, history] = event;
+    const auto& [vm, epoch, boot_id, condition, task_result, error, lease_change, history,
+                 running_ns] = event;
     pb::RecordedEvent::GuestReport& report = *to.mutable_guest_report();
     report.set_vm(vm);
     set(*report.mutable_epoch(), epoch);
@@ -36,6 +37,7 @@ struct Encoder {
     report.set_condition(condition);
     report.set_lease_change(lease_change);
     report.mutable_history()->Add(history.begin(), history.end());
+    report.set_running_ns(running_ns);
     report.set_task_result(task_result);
     report.set_error(error);
   }
@@ -94,6 +96,7 @@ GuestReport decode(const pb::RecordedEvent::GuestReport& report) {
   event.condition = report.condition();
   event.lease_change = report.lease_change();
   event.history.assign(report.history().begin(), report.history().end());
+  event.running_ns = report.running_ns();
   event.task_result = report.task_result();
   event.error = report.error();
   return event;

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/event/event_record.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
@@ -59,8 +58,7 @@ Duration passed_at(const Change& change, std::int64_t time) {
   for (auto row = events.rbegin(); row != events.rend() && passed != 0; ++row) {
     const pb::EventRecord& event = *row->second;
     if (event.wall_time_ns() - passed <= time) break;
-    if (is_event(event.kind(), "time-advanced"))
-      passed -= static_cast<Duration>(event_field(event, "by_ms").number()) * kMillisecond;
+    passed -= time_skipped_by(event);
   }
   return passed;
 }
@@ -124,10 +122,12 @@ void begin_outage(Change& change, const pb::Vm& vm, pb::Outage outage) {
 // booted.
 std::int64_t end_time_of(const Change& change, const pb::Vm& vm) {
   const pb::Command::VmStep& step = change.command().vm_step();
-  if (change.version() < ApplyVersion::kWitnesses || step.vm() != vm.name() ||
-      step.running_ns() == 0 || vm.want() != pb::GUEST_RUNNING) {
+  const pb::Command::FinishMigration& finish = change.command().finish_migration();
+  if (change.version() < ApplyVersion::kWitnesses || vm.want() != pb::GUEST_RUNNING)
     return change.wall_time();
-  }
+  if (finish.vm() == vm.name() && finish.resumed_ns() != 0 && open_wait(vm) == nullptr)
+    return std::min(with_all_advances(change.state(), finish.resumed_ns()), change.wall_time());
+  if (step.vm() != vm.name() || step.running_ns() == 0) return change.wall_time();
   const Duration boot =
       vm.origin() == pb::ORIGIN_FRESH ? course_of(change.state(), vm, Work::kBoot).takes : 0;
   return std::min(with_all_advances(change.state(), step.running_ns()) + boot, change.wall_time());
@@ -158,7 +158,8 @@ void doubt_open_outage(Change& change, const pb::Vm& vm) {
 }
 
 // The target node of a successful migration has measured the blackout.
-void record_blackout(const pb::Command::FinishMigration& finish, Outages& outages) {
+void record_blackout(const Change& change, Outages& outages) {
+  const pb::Command::FinishMigration& finish = change.command().finish_migration();
   const auto estimate = std::ranges::find_if(outages, [&finish](const pb::Outage& outage) {
     return outage.job() == finish.job() && outage.cause() == pb::Outage::LIVE_MIGRATION &&
            outage.end_ns() != 0;
@@ -166,8 +167,10 @@ void record_blackout(const pb::Command::FinishMigration& finish, Outages& outage
   if (estimate == outages.end()) return;
   pb::Outage blackout = *estimate;
   outages.erase(estimate);
-  if (finish.resumed_ns() != 0) blackout.set_end_ns(finish.resumed_ns());
-  blackout.set_start_ns(blackout.end_ns() - finish.statistics().downtime_ns());
+  if (finish.resumed_ns() != 0)
+    blackout.set_end_ns(with_all_advances(change.state(), finish.resumed_ns()));
+  blackout.set_start_ns(
+      time_before(change.state(), blackout.end_ns(), finish.statistics().downtime_ns()));
   blackout.set_is_estimate(false);
   insert_outage(outages, std::move(blackout));
 }
@@ -208,7 +211,7 @@ void record_boot_in_jobs(Change& change, const pb::Vm& vm) {
 // A post-copy can end while its guest is still waiting.
 void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
   Outages outages(vm.outages().begin(), std::prev(vm.outages().end()));
-  record_blackout(change.command().finish_migration(), outages);
+  record_blackout(change, outages);
   const std::int64_t earliest = outages.empty() ? 0 : outages.back().end_ns() + 1;
   pb::Outage& wait = outages.emplace_back(*open_wait(vm));
   wait.set_start_ns(std::max(wait.start_ns(), earliest));
@@ -219,7 +222,7 @@ void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
 bool holds_next_guest(const Change& change, const pb::Vm& vm) {
   return change.version() >= ApplyVersion::kWitnesses && open_outage(vm) != nullptr &&
          !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) && vm.job() == 0 &&
-         is_in_service(change.state(), vm) && owner_lives(change.state(), vm) &&
+         is_in_service(change.state(), vm) && !is_starting(vm) && owner_lives(change.state(), vm) &&
          is_held_still(change.state(), vm);
 }
 
@@ -228,8 +231,7 @@ void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause 
   const std::string name = vm.name();
   Outages outages(vm.outages().begin(), vm.outages().end());
   end_outage(change, vm, outages.back());
-  if (change.command().finish_migration().vm() == name)
-    record_blackout(change.command().finish_migration(), outages);
+  if (change.command().finish_migration().vm() == name) record_blackout(change, outages);
   put_outages(change, vm, std::move(outages));
   const pb::Vm& held = *change.state().vm(name);
   begin_outage(change, held, new_outage(change, held, cause));
@@ -262,7 +264,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
                           !change.row_before(vm).was_left_leased() &&
                           is_same_guest(outages.back().guest(), guest_id_of(vm));
   if (has_run_on) outages.pop_back();
-  if (has_migrated) record_blackout(finish, outages);
+  if (has_migrated) record_blackout(change, outages);
   put_outages(change, vm, std::move(outages));
 }
 

@@ -231,10 +231,8 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.epoch = epoch_of(vm->epoch());
     order.boot_id = vm->boot_id();
     order.want = is_held_still(state, *vm) ? pb::GUEST_FROZEN : vm->want();
-    if (order.want != vm->want() && state_of(*vm) == VmState::kRunning &&
-        version_in_force(state) >= ApplyVersion::kWitnesses) {
+    if (order.want != vm->want() && version_in_force(state) >= ApplyVersion::kWitnesses)
       order.held_for = vm->is_hung() ? pb::Outage::GUEST_FAILURE : pb::Outage::STORAGE;
-    }
     order.origin = vm->origin();
     order.image_job = vm->image_job();
     order.image_attempt = vm->image_attempt();
@@ -256,7 +254,6 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     guests_.erase(last);
     guest_reports_.erase(name);
     failures_.erase(name);
-    running_since_.erase(name);
     terminated_.erase(name);
     reissue_.erase(name);
     return;
@@ -376,10 +373,7 @@ void LocalWork::take(const GuestReport& report, std::int64_t at) {
   } else if (GuestFailure& first = failures_[report.vm]; first.boot_id != report.boot_id) {
     first = {report.boot_id, at};
   }
-  GuestReport& said = guest_reports_[report.vm];
-  if (report.condition == pb::CONDITION_RUNNING && said.condition != report.condition)
-    running_since_[report.vm] = at;
-  said = report;
+  guest_reports_[report.vm] = report;
   guest_news_.insert(report.vm);
   open_guests_.insert(report.vm);
 }
@@ -437,8 +431,7 @@ void LocalWork::report_guest(const GuestReport& said, const ClusterState& state,
   const auto terminated = terminated_.find(said.vm);
   guest.set_has_lost_quorum(said.condition == pb::CONDITION_IMAGE_LOST &&
                             terminated != terminated_.end() && terminated->second == said.boot_id);
-  if (said.condition != pb::CONDITION_RUNNING) return;
-  guest.set_running_ns(running_since_.at(said.vm));
+  guest.set_running_ns(said.running_ns);
   for (const pb::GuestPauses& earlier : said.history)
     (*guest.add_history() = earlier).set_vm(vm->name());
 }

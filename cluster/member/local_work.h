@@ -103,8 +103,7 @@ class LocalWork {
   std::map<std::string, GuestReport> guest_reports_;
   // The first report of each failure. A new order makes the hypervisor repeat that report.
   std::map<std::string, GuestFailure> failures_;
-  std::map<std::string, std::int64_t> running_since_;  // for each running guest
-  std::map<std::string, std::uint64_t> terminated_;    // the boots that ended without quorum
+  std::map<std::string, std::uint64_t> terminated_;  // the boots that ended without quorum
   // The guests whose report may still matter to the leader. A full report looks only at these, so
   // that its cost does not grow with the guests that simply run.
   std::set<std::string> open_guests_;

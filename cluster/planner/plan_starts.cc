@@ -164,7 +164,7 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
 }
 
 void Planner::mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger) {
-  const bool is_shown_online = holds_memory(group) && !group.has_operation() && group.job() == 0;
+  const bool is_shown_online = holds_memory(group) && can_wait_for_others(state_, group);
   if (!is_shown_online || owner_lives(state_, group) || !has_level_8()) return;
   const Duration at = state_.node(group.owner())->changed_ns() +
                       (belongs_to_computer(state_, group) ? 0 : kBriefWait);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -141,24 +142,29 @@ bool has_same_times(const pb::Outage& one, const pb::Outage& other) {
          one.is_estimate() == other.is_estimate();
 }
 
+// The cluster itself holds a guest that hangs or has lost its volume, and dates that by its
+// entries.
+bool is_held_by_cluster(const pb::Outage& outage) {
+  return outage.resumed_in_place() &&
+         (outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::GUEST_FAILURE);
+}
+
 // A wait for pages begins when a blackout ends, and the next guest may pause as soon as it has
-// taken over. Keeps such a pair apart, and returns false for any other.
+// taken over. A guest may resume before its node learns that it is to be held. Keeps such a pair
+// apart, and returns false for any other.
 bool separate(const pb::Outage& earlier, pb::Outage& later) {
   const bool is_page_wait =
       earlier.cause() == pb::Outage::LIVE_MIGRATION && later.cause() == pb::Outage::PAGE_WAIT;
   const bool is_of_next_guest = later.is_measured() && later.resumed_in_place() &&
                                 (earlier.is_estimate() || earlier.restarted()) &&
                                 !is_same_guest(earlier.guest(), later.guest());
-  const bool is_pair = (is_page_wait || is_of_next_guest) && later.end_ns() > earlier.end_ns();
+  const bool is_held_later = earlier.is_measured() && earlier.resumed_in_place() &&
+                             earlier.start_ns() < later.start_ns() && is_held_by_cluster(later) &&
+                             !later.is_measured();
+  const bool is_pair =
+      (is_page_wait || is_of_next_guest || is_held_later) && later.end_ns() > earlier.end_ns();
   if (is_pair) later.set_start_ns(std::max(later.start_ns(), earlier.end_ns() + 1));
   return is_pair;
-}
-
-// The cluster itself holds a guest that hangs or has lost its volume, and dates that by its
-// entries.
-bool is_held_by_cluster(const pb::Outage& outage) {
-  return outage.resumed_in_place() &&
-         (outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::GUEST_FAILURE);
 }
 
 // A node that applies the beginning and the end of such an outage together never stops the guest.
@@ -235,6 +241,10 @@ class Correction {
       return outages_.push_back(std::move(outage));
     } else if (is_unconfirmed(outage)) {
       is_replaced = was_never_held(outage, measured_);
+      // A guest that is lost while it is held never reports when it obeyed.
+      const std::int64_t wrote = measured_.last_write_ns();
+      if (wrote > outage.start_ns() + kOrderDelay && wrote < outage.end_ns())
+        outage.set_start_ns(wrote);
     } else if (unended != nullptr && outage.restarted()) {
       correct_cause(outage, *unended);
       // The node has performed the order that began the outage late, or never.
@@ -368,15 +378,28 @@ const pb::Outage* open_wait(const pb::Vm& vm) {
              : nullptr;
 }
 
+Duration time_skipped_by(const pb::EventRecord& event) {
+  if (!is_event(event.kind(), "time-advanced")) return 0;
+  return static_cast<Duration>(event_field(event, "by_ms").number()) * kMillisecond;
+}
+
+std::int64_t time_before(const ClusterState& state, std::int64_t end, Duration length) {
+  std::int64_t start = end - length;
+  if (state.cluster().passed_ns() == 0 || !counts_witnesses(state)) return start;
+  for (const auto& [number, event] : std::views::reverse(state.events())) {
+    if (event->wall_time_ns() <= start) break;
+    if (event->wall_time_ns() <= end) start -= time_skipped_by(*event);
+  }
+  return start;
+}
+
 std::int64_t with_all_advances(const ClusterState& state, std::int64_t time) {
   if (time == 0 || state.cluster().passed_ns() == 0 || !counts_witnesses(state)) return time;
   auto event = state.events().end();
   while (event != state.events().begin() && std::prev(event)->second->wall_time_ns() > time)
     --event;
   for (; event != state.events().end(); ++event) {
-    if (!is_event(event->second->kind(), "time-advanced")) continue;
-    const Duration skipped =
-        static_cast<Duration>(event_field(*event->second, "by_ms").number()) * kMillisecond;
+    const Duration skipped = time_skipped_by(*event->second);
     const std::int64_t end = event->second->wall_time_ns();
     if (end - skipped < time && time < end) time += skipped;
   }
@@ -431,9 +454,16 @@ void insert_outage(Outages& outages, pb::Outage added) {
     both.set_is_wait(first.is_wait());
     both.set_is_measured(known.is_measured() || added.is_measured());
     // An estimated end stays an estimate, so that a later measurement of the guest can replace it.
-    both.set_is_estimate(first.is_estimate() || (both.is_estimate() && both.resumed_in_place() &&
+    const bool has_survived = both.resumed_in_place() || (added.is_measured() && !both.restarted());
+    both.set_is_estimate(first.is_estimate() || (both.is_estimate() && has_survived &&
                                                  is_same_guest(both.guest(), first.guest())));
     if (both.spans_other_guest()) both.set_is_estimate(true);
+    // A later report of the first guest must still find that another one has taken over.
+    if (first.cause() == pb::Outage::LIVE_MIGRATION && !first.resumed_in_place() &&
+        both.resumed_in_place()) {
+      *both.mutable_guest() = first.guest();
+      both.clear_resumed_in_place();
+    }
     both.set_restarted(known.restarted() || added.restarted());
     both.set_job(known.job() != 0 ? known.job() : added.job());
     added = std::move(both);

@@ -40,6 +40,10 @@ const pb::Outage* open_outage(const pb::Vm& vm);
 // Returns null unless the VM's guest is waiting for its disk or for pages, as its node has
 // reported.
 const pb::Outage* open_wait(const pb::Vm& vm);
+// Returns by how much the event has advanced the clock. That is 0 unless it is a `time advance`.
+Duration time_skipped_by(const pb::EventRecord& event);
+// Returns when an interval of this real length began, if it ended at `end`.
+std::int64_t time_before(const ClusterState& state, std::int64_t end, Duration length);
 // A node that has not applied a `time advance` yet measures times which the cluster has skipped.
 // Returns such a time with that advance, and any other time as it is.
 std::int64_t with_all_advances(const ClusterState& state, std::int64_t time);

@@ -10,6 +10,10 @@ constexpr std::size_t kUnwrittenPausesKept = 16;
 
 }  // namespace
 
+void PauseMeter::begin_service(Time now) {
+  if (running_ns_ == 0) running_ns_ = dated(now);
+}
+
 void PauseMeter::stop(pb::Outage::Cause cause, Time since) {
   end_lease_wait(since);
   count_wait(since);
@@ -37,6 +41,7 @@ void PauseMeter::excuse(Time now) {
   count_wait(now);
   if (is_paused()) close(recovered_.value_or(dated(now)));
   is_stopped_ = true;
+  running_ns_ = 0;
   first_wait_.reset();
   waited_ = 0;
 }

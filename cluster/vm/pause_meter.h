@@ -29,6 +29,8 @@ class PauseMeter {
   // `rules` outlives the meter, and may change.
   PauseMeter(const PauseRules& rules, Report report) : rules_(&rules), report_(std::move(report)) {}
 
+  // The hypervisor reports that the guest runs. Only the first call after excuse() counts.
+  void begin_service(Time now);
   // The guest should run, but has not executed since the given time.
   void stop(pb::Outage::Cause cause, Time since);
   // The guest has never executed, because its node has no lease yet. Like a wait, that becomes a
@@ -50,6 +52,8 @@ class PauseMeter {
   // Reports the latest pause again, for a Cluster service that has just started.
   void repeat_report() const;
   bool is_paused() const { return latest_ && latest_->end_ns() == 0; }
+  // Returns when the guest was started or resumed, or 0 if it is not meant to run.
+  std::int64_t running_ns() const { return running_ns_; }
 
  private:
   std::int64_t dated(Time time) const { return rules_->origin_ns + time; }
@@ -62,6 +66,7 @@ class PauseMeter {
 
   const PauseRules* rules_;
   Report report_;
+  std::int64_t running_ns_ = 0;
   std::optional<pb::Outage> latest_;
   std::vector<pb::Outage> unwritten_;  // These have ended, and the journal lacks them.
   std::size_t being_written_ = 0;      // The write under way carries so many of them.

@@ -284,7 +284,10 @@ void Guest::report_condition() {
   report.task_result = static_cast<std::uint32_t>(task_result_);
   report.error = error_;
   report.lease_change = order_.lease_change;
-  if (condition_ == pb::CONDITION_RUNNING) report.history = history_;
+  if (condition_ == pb::CONDITION_RUNNING && order_.want == pb::GUEST_RUNNING)
+    pauses_.begin_service(boottime_now());
+  report.running_ns = pauses_.running_ns();
+  if (report.running_ns != 0) report.history = history_;
   host_.report(report);
 }
 

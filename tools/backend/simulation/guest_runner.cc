@@ -59,6 +59,9 @@ void GuestRunner::order(const GuestOrder& order) {
     return lose_image("it ended because its node lost quorum");
   }
   if (order.want != pb::GUEST_RUNNING && !order.held_for) pauses_.excuse(host_.local(host_.now()));
+  if (order.want == pb::GUEST_RUNNING ||
+      (phase_ == Phase::kPresent && order.want != pb::GUEST_ABSENT))
+    host_.progress_audit().ordered(vm_, order.want == pb::GUEST_RUNNING || order.held_for);
   // A guest that a transfer has paused runs again only by an order given after the transfer's end.
   if (held_by_ != 0 && !host_.has_sender(vm_, held_by_)) {
     held_by_ = 0;
@@ -155,7 +158,9 @@ void GuestRunner::shut_down() {
 
 void GuestRunner::report(GuestReport report) {
   report.lease_change = order_.lease_change;
-  if (report.condition == pb::CONDITION_RUNNING) report.history = history_;
+  if (report.condition == pb::CONDITION_RUNNING) pauses_.begin_service(host_.local(host_.now()));
+  report.running_ns = pauses_.running_ns();
+  if (report.running_ns != 0) report.history = history_;
   host_.report(std::move(report));
 }
 

@@ -63,6 +63,12 @@ void ProgressAudit::postponed(const std::string& guest, Duration interval) {
   writer.interval += interval;
 }
 
+void ProgressAudit::ordered(const std::string& guest, bool is_meant_to_run) {
+  if (!is_active_) return;
+  Time& obeyed_at = writers_[guest].obeyed_at;
+  obeyed_at = is_meant_to_run ? kNever : std::min(obeyed_at, world_.now());
+}
+
 void ProgressAudit::note_wait() {
   last_wait_ = world_.now();
 }
@@ -82,6 +88,22 @@ Time ProgressAudit::simulated(std::int64_t time) const {
   return plain - passed;
 }
 
+// The state may have applied more entries than the one with this event.
+void ProgressAudit::follow_advances(const ClusterState& state, std::uint64_t number) {
+  const auto passed = [this] { return advances_.empty() ? 0 : advances_.back().passed; };
+  const std::int64_t origin = world_.wall_time() - world_.now();
+  const Duration total = state.cluster().passed_ns();
+  for (auto row = state.events().find(number); row != state.events().end() && passed() < total;
+       ++row) {
+    const pb::EventRecord& event = *row->second;
+    if (!is_event(event.kind(), "time-advanced")) continue;
+    const Duration sum =
+        passed() + static_cast<Duration>(event_field(event, "by_ms").number()) * kMillisecond;
+    advances_.push_back({event.wall_time_ns() - sum - origin, sum});
+  }
+  if (passed() != total) advances_.push_back({state.cluster().wall_ns() - origin, total});
+}
+
 void ProgressAudit::event_applied(const ClusterState& state, std::uint64_t number) {
   const std::pair position(state.cluster().recovery_epoch(), number);
   if (!is_active_ || position <= last_event_ || !state.events().contains(number)) return;
@@ -90,9 +112,7 @@ void ProgressAudit::event_applied(const ClusterState& state, std::uint64_t numbe
     for (auto& [guest, writer] : writers_) writer.stops = {Span()};
   }
   const pb::EventRecord& event = *state.events().at(number);
-  const Duration passed = state.cluster().passed_ns();
-  if (passed != (advances_.empty() ? 0 : advances_.back().passed))
-    advances_.push_back({state.cluster().wall_ns() - (world_.wall_time() - world_.now()), passed});
+  follow_advances(state, number);
   const std::string& object = event.object();
   const bool is_of_group = object.starts_with("vm/") || object.starts_with("group/");
   const pb::Vm* vm = is_of_group ? state.vm(object.substr(object.find('/') + 1)) : nullptr;
@@ -110,6 +130,7 @@ void ProgressAudit::follow_intent(const ClusterState& state, const pb::EventReco
     writer.boot_time = std::max(
         writer.boot_time, course_of(state, vm, Work::kBoot).takes + shutdown_time_of(state, vm));
   }
+  if (is_starting(vm)) writer.boots.insert(vm.boot_id());
   if (is_change &&
       event_field(event, "to").named().value() == static_cast<int>(VmState::kRunning)) {
     if (is_stopped && version_in_force(state) >= ApplyVersion::kWitnesses)
@@ -126,7 +147,8 @@ void ProgressAudit::follow_intent(const ClusterState& state, const pb::EventReco
                        (runner != nullptr && runner->guest() != nullptr);
   const bool obeys = is_change && listens &&
                      (!event.context().request_id().empty() || (!is_waiting && !is_starting(vm)));
-  if (!is_stopped && (is_at_rest || obeys)) writer.stops.push_back({time});
+  if (!is_stopped && (is_at_rest || obeys))
+    writer.stops.push_back({std::min(time, writer.obeyed_at)});
 }
 
 bool ProgressAudit::can_report(NodeId node, NodeId leader) const {
@@ -182,6 +204,7 @@ void ProgressAudit::compare(const ClusterState& state, const pb::Vm& vm, Writer&
   for (const pb::Outage& outage : vm.outages()) check_outage(vm, writer, outage);
   writer.gaps.clear();
   writer.boot_time = 0;
+  writer.boots.clear();
   writer.stops.erase(writer.stops.begin(), writer.stops.end() - 1);
   writer.compared_at = world_.now();
   writer.calm_since = kNever;
@@ -224,7 +247,9 @@ void ProgressAudit::check_outage(const pb::Vm& vm, const Writer& writer, const p
     invented -=
         std::max<Duration>(0, std::min(gap.to, to) - std::max(gap.from - gap.interval, from));
   }
-  const Duration boot = outage.resumed_in_place() ? 0 : writer.boot_time;
+  const Duration boot = outage.resumed_in_place()
+                            ? 0
+                            : writer.boot_time * std::max<Duration>(std::ssize(writer.boots), 1);
   const bool is_true = invented <= writer.interval + kGapTolerance + boot;
   world_.checker().expect("S42", is_true,
                           is_true ? ""

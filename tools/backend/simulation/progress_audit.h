@@ -17,6 +17,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,8 @@ class ProgressAudit {
   void became_idle(const std::string& guest, Duration interval);
   // The guest was throttled or replaced. Unless it is late, its next write is due after `interval`.
   void postponed(const std::string& guest, Duration interval);
+  // An order has reached the guest. A stop counts from now, once the state shows it.
+  void ordered(const std::string& guest, bool is_meant_to_run);
   // Storage or a page is late.
   void note_wait();
   void memory_damaged(const std::string& guest, std::uint64_t boot_id);
@@ -62,7 +65,9 @@ class ProgressAudit {
     std::deque<Gap> gaps;
     std::deque<Span> stops = {Span()};  // The VM was not meant to run.
     Duration boot_time = 0;             // It includes the time of a shutdown.
-    Time calm_since = kNever;           // Its node has been able to report since this time.
+    std::set<std::uint64_t> boots;      // Each of these may have taken that time.
+    Time obeyed_at = kNever;
+    Time calm_since = kNever;  // Its node has been able to report since this time.
     Time compared_at = 0;
     Time next_diagnosis = 0;
     std::uint64_t damaged_boot = 0;
@@ -75,6 +80,7 @@ class ProgressAudit {
 
   // Converts the time of an outage or an event.
   Time simulated(std::int64_t time) const;
+  void follow_advances(const ClusterState& state, std::uint64_t number);
   void follow_intent(const ClusterState& state, const pb::EventRecord& event, const pb::Vm& vm);
   bool can_report(NodeId node, NodeId leader) const;
   void compare(const ClusterState& state, const pb::Vm& vm, Writer& writer);

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "cluster/base/units.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/scenario/setup.h"
@@ -175,13 +176,28 @@ bool Preparation::create(const Vm& vm) {
         reply.message().empty() ? code_name(static_cast<Code>(reply.code())) : reply.message();
     return fail("L3", "VM " + vm.name + " could not be created: " + reason, vm.position);
   }
-  const auto is_created = [&] {
+  const auto has_ended = [&] {
     const pb::Task* task =
         cluster_.state() == nullptr ? nullptr : cluster_.state()->task(reply.task());
-    return task != nullptr && task->complete() &&
-           (!request.create_vm().start() || executing_vm(vm.name) != nullptr);
+    return task != nullptr && task->complete();
   };
-  return wait_(is_created, kStartLimit) ||
+  const auto is_ready = [&] {
+    return !request.create_vm().start() || executing_vm(vm.name) != nullptr;
+  };
+  const auto must_start_again = [&] {
+    const pb::Vm* row = cluster_.state() == nullptr ? nullptr : cluster_.state()->vm(vm.name);
+    return request.create_vm().start() && row != nullptr && is_off(*row);
+  };
+  const bool exists = wait_(has_ended, kStartLimit);
+  // For the same reason, a boot that takes its time may be interrupted.
+  for (int attempt = 0; exists && attempt < kMostCreationAttempts && must_start_again();
+       ++attempt) {
+    if (!wait_for_nodes()) return false;
+    reply_to([&](const Backend::Done& done) {
+      backend_.perform({"vm start", {vm.name}, {}}, done);
+    });
+  }
+  return (exists && wait_(is_ready, kStartLimit)) ||
          fail("L3", "VM " + vm.name + " did not start.", vm.position);
 }
 
