@@ -50,7 +50,7 @@ test_shipped_build() {
 deep_tests() { test_shipped_build deep "$@"; }
 
 part_quick() { test_shipped_build dist; }
-part_seeds() { deep_tests --exclude-regex '^Deep/(Backends|Clients|Dashboard|PowerShell|Matrix\.|Migrations|Model\.|Endurance|Sweep\.)'; }
+part_seeds() { deep_tests --exclude-regex '^Deep/(Backends|Clients|Dashboard|PowerShell|Matrix\.|Migrations|Model\.|Endurance|Programs\.|Sweep\.)'; }
 # A scenario on real processes mostly waits, and uses about a third of a core.
 part_backends() { deep_tests --parallel 5 --tests-regex '^Deep/Backends'; }
 part_clients() { deep_tests --tests-regex '^Deep/(Clients|Dashboard|PowerShell)\.'; }
@@ -58,6 +58,10 @@ part_matrix() { deep_tests --tests-regex '^Deep/Matrix\.'; }
 part_migrations() { deep_tests --tests-regex '^Deep/Migrations'; }
 part_model() { deep_tests --tests-regex '^Deep/Model\.'; }
 part_endurance() { deep_tests --tests-regex '^Deep/Endurance'; }
+part_programs() {
+  "$root/tools/setup" tests/programs
+  deep_tests --tests-regex '^Deep/Programs\.'
+}
 part_sweep() { deep_tests --tests-regex '^Deep/Sweep\.' --exclude-regex mutants; }
 part_mutants() { deep_tests --tests-regex '^Deep/Sweep\.mutants'; }
 part_analyzer() { FAILSIM_ANALYZER_STEPS=22500 "$root/.ci/lint"; }

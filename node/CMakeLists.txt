@@ -82,6 +82,7 @@ add_library(node_lib STATIC
   loop/storage_writer.cc
   loop/unite.cc
   runtime/forced_start.cc
+  runtime/guest_feed.cc
   runtime/live_queries.cc
   runtime/local_events.cc
   runtime/node_files.cc

@@ -60,7 +60,7 @@ function(failsim_client_test name file)
   endforeach()
 endfunction()
 
-foreach(part planted lint model cluster skips storage node scenarios tools tools/python e2e powershell clients examples docs fuzz)
+foreach(part planted lint model cluster skips storage node scenarios tools tools/python programs e2e powershell clients examples docs fuzz)
   if(part MATCHES "python|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()

@@ -1,5 +1,5 @@
 foreach(part base check check/report
-    backend backend/client backend/processes/recording backend/simulation backend/virtual
+    backend backend/client backend/processes/recording backend/program backend/simulation backend/virtual
     backend/cluster_file
     scenario scenario/processes
     analysis/explore analysis/matrix analysis/whatif analysis/watch analysis/sweep

@@ -80,11 +80,12 @@ void Api::answer_vms(const CallPtr& call, LiveByVm live) {
   constexpr std::size_t kShortList = 256;
   std::shared_ptr<const ClusterState> state = node_.snapshot();
   if (vm_list_ != nullptr && vm_list_->state() == state) {
-    return call->respond({200, vm_list_->text(live)});
+    return call->respond({200, vm_list_->text(live, computer_view())});
   }
-  node_.work_aside([this, call, state = std::move(state), live = std::move(live)] {
+  node_.work_aside([this, call, state = std::move(state), live = std::move(live),
+                    view = computer_view()] {
     auto list = std::make_shared<const VmList>(state);
-    const HttpResponse answer{200, list->text(live)};
+    const HttpResponse answer{200, list->text(live, view)};
     if (state->vms().size() > kShortList) list.reset();
     return [this, call, list, answer] {
       vm_list_ = list;

@@ -57,6 +57,7 @@ Api::ViewPtr Api::computer_view() {
   auto view = std::make_shared<model::ComputerView>();
   if (RecordJournal* journal = node_.record_journal())
     view->load = std::bind_front(&RecordJournal::read, journal);
+  view->load_programs = node_.program_reader();
   return view;
 }
 

@@ -21,6 +21,7 @@
 #include "cluster/windows_log/local_event.h"
 #include "node/incident/evidence.h"
 #include "node/model/model.h"
+#include "node/model/program_status.h"
 #include "node/power/computer_status.h"
 #include "node/transport/admission.h"
 
@@ -75,6 +76,8 @@ class NodeService {
   virtual std::function<void(incident::Evidence&)> action_reader() const {
     return [](incident::Evidence&) {};
   }
+  // Returns a function, for any thread, that reads what has become of the guests' programs.
+  virtual std::function<std::vector<ProgramStatus>()> program_reader() const { return nullptr; }
   // The records of all computers, for any thread. Null if the cluster has no directory.
   virtual RecordJournal* record_journal() { return nullptr; }
 

@@ -9,6 +9,7 @@
 #include "cluster/state/unclustered.h"
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
+#include "node/model/hyperv/program.h"
 
 namespace failsim::node {
 namespace {
@@ -41,16 +42,20 @@ VmList::VmList(std::shared_ptr<const ClusterState> state) : state_(std::move(sta
   }
 }
 
-std::string VmList::text(const LiveByVm& live) const {
+std::string VmList::text(const LiveByVm& live,
+                         std::shared_ptr<model::ComputerView> computers) const {
+  const model::Snapshot snapshot{
+      .state = *state_, .live = &live, .computers = std::move(computers)};
   std::string text = "[";
   text.reserve(bytes_);
   for (const Written& written : vms_) {
     if (text.size() > 1) text += ',';
     const auto found = live.find(written.vm->name());
     const auto* const said = found != live.end() && found->second ? &*found->second : nullptr;
-    if (said != nullptr && (said->has_transfer() ||
-                            is_out_of_reach(*state_, *written.vm))) {  // its progress is new, too
-      text += boost::json::serialize(json_of(model::vm_object({*state_, &live}, *written.vm)));
+    const bool has_news =
+        said != nullptr && (said->has_transfer() || is_out_of_reach(*state_, *written.vm));
+    if (has_news || model::has_program(snapshot, *written.vm)) {
+      text += boost::json::serialize(json_of(model::vm_object(snapshot, *written.vm)));
     } else if (said != nullptr && said->has_guest()) {
       text.append(written.text, 0, written.guest);
       append_guest(text, *said);

@@ -9,6 +9,7 @@
 
 #include "cluster/state/cluster_state.h"
 #include "node/api/service.h"
+#include "node/model/model.h"
 
 namespace failsim::node {
 
@@ -19,7 +20,7 @@ class VmList {
 
   const std::shared_ptr<const ClusterState>& state() const { return state_; }
   // Returns a JSON array of all VMs.
-  std::string text(const LiveByVm& live) const;
+  std::string text(const LiveByVm& live, std::shared_ptr<model::ComputerView> computers = {}) const;
 
  private:
   struct Written {

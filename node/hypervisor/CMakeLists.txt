@@ -40,7 +40,7 @@ add_library(hypervisor STATIC
   transfer_source.cc
   transfer_target.cc
   volume_port.cc)
-failsim_proto(hypervisor node/hypervisor/transfer.proto)
+failsim_proto(hypervisor node/hypervisor/guest_feed.proto node/hypervisor/transfer.proto)
 # Writing and checking pages is all arithmetic; without this a debug build would spend its time
 # there and every test would take three times as long.
 set_source_files_properties(page_copy.cc page_stamp.cc PROPERTIES COMPILE_OPTIONS "-O2")

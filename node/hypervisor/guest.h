@@ -28,6 +28,7 @@
 #include "cluster/vm/guest_model.h"
 #include "cluster/vm/pause_meter.h"
 #include "cluster/vm/task_result.h"
+#include "node/hypervisor/guest_feed.pb.h"
 #include "node/hypervisor/guest_host.h"
 #include "node/hypervisor/missing_pages.h"
 #include "node/hypervisor/page_checker.h"
@@ -75,6 +76,9 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void throttle_by(std::weak_ptr<const Throttle> throttle);
   // How it was seen to dirty its memory until now; nothing if it was hardly watched yet.
   std::optional<DirtyHabit> watched_habit() const;
+
+  // Returns nothing unless the guest makes progress.
+  std::optional<pb::GuestActivity> activity(Time lease_until) const;
 
   const std::string& vm() const { return order_.vm; }
   std::uint64_t boot_id() const { return order_.boot_id; }

@@ -211,6 +211,17 @@ void Guest::notice_freeze() {
   }
 }
 
+std::optional<pb::GuestActivity> Guest::activity(Time lease_until) const {
+  if (!executing_ || !executed_ || waiting_for_lease_ || pauses_.is_paused()) return std::nullopt;
+  pb::GuestActivity activity;
+  activity.set_recovery(order_.epoch.recovery);
+  activity.set_epoch(order_.epoch.counter);
+  activity.set_boot_id(order_.boot_id);
+  if (order_.origin == pb::ORIGIN_FRESH) activity.set_booted_at(ordered_at_);
+  activity.set_lease_until(true_boottime_of(order_.is_unleased ? kNever : lease_until));
+  return activity;
+}
+
 void Guest::note_executes() {
   if (host_.observations() == nullptr || std::exchange(noted_executing_, true)) return;
   pb::Observation observation;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "node/base/boottime.h"
+#include "node/hypervisor/activity_listener.h"
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
 #include "storage/volume.h"
@@ -91,6 +92,10 @@ void GuestScheduler::report_guests() {
   });
 }
 
+void GuestScheduler::watch(const std::string& vm, std::weak_ptr<ActivityListener> listener) {
+  post([this, vm, listener = std::move(listener)] { listeners_.emplace(vm, listener); });
+}
+
 std::shared_ptr<const GuestView> GuestScheduler::view(const std::string& vm) const {
   const std::lock_guard lock(views_mutex_);
   const auto found = views_.find(vm);
@@ -139,6 +144,7 @@ void GuestScheduler::run() {
   while (!stopping_.load(std::memory_order_acquire)) {
     perform_tasks();
     run_due_guests();
+    tell_listeners();
     watch_storage();
     if (check_pages()) continue;
     {
@@ -155,6 +161,18 @@ void GuestScheduler::run() {
     sleeping_ = false;
   }
   while (!guests_.empty()) destroy(guests_.begin()->first, node_ + " stops");
+  tell_listeners();
+}
+
+void GuestScheduler::tell_listeners() {
+  std::erase_if(listeners_, [this](const auto& entry) {
+    const std::shared_ptr<ActivityListener> listener = entry.second.lock();
+    if (listener == nullptr) return true;
+    const auto guest = guests_.find(entry.first);
+    listener->take(guest == guests_.end() ? std::nullopt
+                                          : guest->second->activity(lease_until_.load()));
+    return false;
+  });
 }
 
 Time GuestScheduler::read_clock() {

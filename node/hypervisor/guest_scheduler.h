@@ -46,6 +46,7 @@ class GuestScheduler : public GuestHost {
   // Voids the lease, and returns when only unleased guests are left. Must not follow stop().
   void end_leased_guests();
   void report_guests();
+  void watch(const std::string& vm, std::weak_ptr<ActivityListener> listener);
   // Null if there was never a guest of this VM here.
   std::shared_ptr<const GuestView> view(const std::string& vm) const;
   std::size_t guest_count() const;
@@ -84,6 +85,7 @@ class GuestScheduler : public GuestHost {
   void perform_tasks();
   void run_due_guests();
   void watch_storage();
+  void tell_listeners();
   void after_lease_change();
   bool check_pages();
   void perform(const GuestOrder& order);
@@ -117,6 +119,7 @@ class GuestScheduler : public GuestHost {
   PauseRules pause_rules_;
   StorageWatch storage_{pause_rules_, [this](const StorageSilence& silence) { report_(silence); }};
   std::map<std::string, std::shared_ptr<Guest>> guests_;
+  std::multimap<std::string, std::weak_ptr<ActivityListener>> listeners_;
   std::set<std::pair<Time, Guest*>> due_;
   std::map<Guest*, Time> due_at_;
   std::set<Guest*> checking_;  // have pages to check

@@ -40,6 +40,7 @@ class ObservationLog;  // storage/observations.h
 
 namespace failsim::node {
 
+class ActivityListener;  // activity_listener.h
 class HypervisorFaults;  // fault_seam.h
 
 struct HypervisorConfig {
@@ -79,6 +80,8 @@ class Hypervisor {
   virtual void set_pause_rules(const PauseRules& rules) = 0;
   // What is true this moment; `token` is left 0.
   virtual pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const = 0;
+  // The listener hears of every guest of this name for as long as it exists.
+  virtual void watch(const std::string& vm, std::weak_ptr<ActivityListener> listener) = 0;
   // Counts the guests that are built: those that run, and those that are paused.
   virtual std::size_t guest_count() const = 0;
   // Stops every guest and transfer; returns when none can execute any more.

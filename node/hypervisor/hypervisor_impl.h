@@ -39,6 +39,9 @@ class HypervisorImpl : public Hypervisor {
   void set_lease(Time until) override;
   void set_pause_rules(const PauseRules& rules) override { scheduler_->set_pause_rules(rules); }
   pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const override;
+  void watch(const std::string& vm, std::weak_ptr<ActivityListener> listener) override {
+    scheduler_->watch(vm, std::move(listener));
+  }
   std::size_t guest_count() const override { return scheduler_->guest_count(); }
   void stop_guests() override;
   void stop_service() override;

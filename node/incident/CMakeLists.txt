@@ -11,6 +11,7 @@ add_library(incident STATIC
   node_causes.cc
   outage_causes.cc
   phrases.cc
+  program_steps.cc
   role_causes.cc
   summary.cc
   suspects.cc

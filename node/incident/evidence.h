@@ -15,6 +15,7 @@
 #include "cluster/fault/selector.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/windows_log/local_event.h"
+#include "node/model/program_status.h"
 
 namespace failsim::incident {
 
@@ -66,6 +67,7 @@ struct Evidence {
   std::optional<diagnosis::NodeView> view = {};
   // These sentences say what the caller could not collect. The account repeats them.
   std::vector<std::string> gaps = {};
+  std::vector<ProgramStatus> programs = {};
 };
 
 }  // namespace failsim::incident

@@ -65,6 +65,43 @@ Action decoded_action(const json::value& object) {
   return action;
 }
 
+json::object encoded_program(const ProgramStatus& program) {
+  json::array runs;
+  for (const ProgramRun& run : program.runs) {
+    runs.push_back({{"start_ns", run.start_ns},
+                    {"end_ns", run.end_ns},
+                    {"ending", ProgramRun::kEndingNames.at(static_cast<std::size_t>(run.ending))},
+                    {"exit_code", run.exit_code}});
+  }
+  return {{"vm_id", program.vm_id},
+          {"vm", program.vm},
+          {"name", program.name},
+          {"address", program.address},
+          {"state", ProgramStatus::kStateNames.at(static_cast<std::size_t>(program.state))},
+          {"starts", program.starts},
+          {"pauses", program.pauses},
+          {"runs", std::move(runs)}};
+}
+
+ProgramStatus decoded_program(const json::value& object) {
+  ProgramStatus program;
+  read_field(object, "vm_id", program.vm_id);
+  read_field(object, "vm", program.vm);
+  read_field(object, "name", program.name);
+  read_field(object, "address", program.address);
+  program.state =
+      enumerator_named<ProgramStatus::State>(ProgramStatus::kStateNames, object.at("state"));
+  read_field(object, "starts", program.starts);
+  read_field(object, "pauses", program.pauses);
+  for (const json::value& run : object.at("runs").as_array()) {
+    program.runs.push_back(
+        {time_field(run, "start_ns"), time_field(run, "end_ns"),
+         enumerator_named<ProgramRun::Ending>(ProgramRun::kEndingNames, run.at("ending")),
+         run.at("exit_code").to_number<int>()});
+  }
+  return program;
+}
+
 std::string encoded_state(const ClusterState& state) {
   pb::RowBatch batch;
   for (RowChange& row : state.rows()) {
@@ -134,6 +171,11 @@ Evidence decoded_evidence(const json::value& object) {
     evidence.local_events[event.at("node").to_number<NodeId>()].push_back(
         parse_local_event(event.at("line").as_string()).value());
   }
+  // Older releases have no programs.
+  if (const json::value* programs = object.as_object().if_contains("programs")) {
+    for (const json::value& program : programs->as_array())
+      evidence.programs.push_back(decoded_program(program));
+  }
   if (!object.at("view").is_null()) evidence.view = decoded_view(object.at("view"), evidence.state);
   return evidence;
 }
@@ -148,6 +190,9 @@ std::string encode_evidence(const Evidence& evidence) {
     for (const LocalEvent& event : events)
       local_events.push_back({{"node", node}, {"line", local_event_line(event)}});
   }
+  json::array programs;
+  for (const ProgramStatus& program : evidence.programs)
+    programs.push_back(encoded_program(program));
   const std::string state = encoded_state(evidence.state);
   return json::serialize(
       json::object{{"apply_version", static_cast<int>(kNewestVersion)},
@@ -158,6 +203,7 @@ std::string encode_evidence(const Evidence& evidence) {
                    {"gaps", json::value_from(evidence.gaps)},
                    {"actions", std::move(actions)},
                    {"local_events", std::move(local_events)},
+                   {"programs", std::move(programs)},
                    {"view", evidence.view ? encoded_view(*evidence.view) : json::value()},
                    {"checksum", raft::crc32c(0, state)},
                    {"state", state}});
@@ -189,6 +235,18 @@ std::optional<ActionNote> decode_note(std::string_view line) {
     const json::value object = json::parse(line);
     return ActionNote{enumerator_named<ActionNote::What>(kNoteNames, object.at("what")),
                       object.at("node").to_number<NodeId>(), decoded_action(object)};
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
+std::string encode_program(const ProgramStatus& program) {
+  return json::serialize(encoded_program(program));
+}
+
+std::optional<ProgramStatus> decode_program(std::string_view text) {
+  try {
+    return decoded_program(json::parse(text));
   } catch (const std::exception&) {
     return std::nullopt;
   }

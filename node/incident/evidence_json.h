@@ -21,4 +21,8 @@ Result<Evidence> decode_evidence(std::string_view text);
 std::string encode_note(const ActionNote& note);
 std::optional<ActionNote> decode_note(std::string_view line);
 
+std::string encode_program(const ProgramStatus& program);
+// Returns nothing if the text is damaged.
+std::optional<ProgramStatus> decode_program(std::string_view text);
+
 }  // namespace failsim::incident

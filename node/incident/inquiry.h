@@ -167,6 +167,12 @@ class Inquiry {
   Setting setting_of(const Role& role, ObjectKind kind, std::string_view property,
                      std::int64_t time) const;
 
+  // ---- program_steps.cc ----
+  void add_program_steps(const ProgramStatus& program);
+  Draft& failure_of_program(const ProgramStatus& program, const ProgramRun& run, const Role& vm);
+  // Returns null unless the VM's program had failed by this time, and had not started again.
+  Draft* program_failure_before(const Role& vm, std::int64_t time);
+
   // ---- role_causes.cc ----
   void follow_resources(const Role& role);
   Draft* cause_of_lost_resource(const Role& role, const Record& event, const Record* move);

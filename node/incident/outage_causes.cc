@@ -255,7 +255,10 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
     const auto failed = std::find_if(earlier.rbegin(), earlier.rend(), [](const Record* event) {
       return field(*event, "does") == "fail-application";
     });
-    if (failed != earlier.rend()) return requested_as(**failed, sentence(**failed));
+    if (failed != earlier.rend()) {
+      Draft* const program = program_failure_before(vm, (*failed)->wall_time_ns());
+      return program != nullptr ? *program : requested_as(**failed, sentence(**failed));
+    }
   }
   if (const Record* report = report_of(Why::GUEST_LOST_QUORUM);
       outage.is_estimate() && report != nullptr) {

@@ -6,6 +6,7 @@
 #include <fcntl.h>
 
 #include "node/incident/evidence_json.h"
+#include "node/journal/program_files.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {
@@ -51,6 +52,7 @@ incident::ActionLog ActionJournal::read() const {
 }
 
 void ActionJournal::add_to(incident::Evidence& evidence) const {
+  evidence.programs = read_programs(folder_.parent_path());
   if (exists()) return read().add_to(evidence);
   evidence.gaps.emplace_back(
       "An older release started this cluster, so faults and kills are known only from the events.");

@@ -28,6 +28,7 @@ class ActionJournal {
   std::optional<Error> append(incident::ActionNote note) const;
   // Notes that cannot be read count as discarded.
   incident::ActionLog read() const;
+  // It also adds what has become of the guests' programs.
   void add_to(incident::Evidence& evidence) const;
   bool exists() const;
 

@@ -48,6 +48,7 @@ add_library(model STATIC
   hyperv/migration.cc
   hyperv/migration_service.cc
   hyperv/platform.cc
+  hyperv/program.cc
   hyperv/replication.cc
   hyperv/switch.cc
   hyperv/vm.cc

@@ -168,6 +168,7 @@ MemberLoop::Outside Runtime::outside() {
   outside.guest = [this](const GuestOrder& order) { hypervisor_->order(order); };
   outside.probe_storage = [this] { hypervisor_->probe_storage(); };
   outside.state_changed = [this] {
+    guest_feed_->state_changed();
     api_->state_changed();
     drop_pages_of_the_gone();
     follow_state();
@@ -249,7 +250,20 @@ std::optional<Error> Runtime::open() {
   }
   if (auto error = open_transport()) return error;
   if (auto error = open_hypervisor()) return error;
+  open_guest_feed();
   return open_api();
+}
+
+// A cluster without guest programs does not need the feed, so the node starts without it, too.
+void Runtime::open_guest_feed() {
+  guest_feed_ = std::make_unique<GuestFeed>(io_, *hypervisor_, [this] {
+    const pb::Node* own = state().node(self_);
+    const bool has_joined = own != nullptr && own->incarnation() == incarnation();
+    return has_joined ? std::optional<GuestFeed::Applied>({state(), member().log().commit_index()})
+                      : std::nullopt;
+  });
+  if (const auto error = guest_feed_->listen(node_of(addresses_, self_).address()))
+    log(Level::kError, error->message);
 }
 
 std::optional<Error> Runtime::open_transport() {

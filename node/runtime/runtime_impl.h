@@ -19,9 +19,11 @@
 #include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/threads.h"
 #include "node/journal/action_journal.h"
+#include "node/journal/program_files.h"
 #include "node/journal/record_journal.h"
 #include "node/loop/member_loop.h"
 #include "node/page/dashboard.h"
+#include "node/runtime/guest_feed.h"
 #include "node/runtime/initial_heartbeats.h"
 #include "node/runtime/live_queries.h"
 #include "node/runtime/local_events.h"
@@ -69,6 +71,9 @@ class Runtime final : public NodeService, private ControlledService {
   std::function<void(incident::Evidence&)> action_reader() const override {
     return std::bind_front(&ActionJournal::add_to,
                            ActionJournal(directory_above(config_.directory)));
+  }
+  std::function<std::vector<ProgramStatus>()> program_reader() const override {
+    return std::bind_front(read_programs, directory_above(config_.directory));
   }
   RecordJournal* record_journal() override { return &record_journal_; }
   const ClusterState& state() const override { return member().state(); }
@@ -121,6 +126,7 @@ class Runtime final : public NodeService, private ControlledService {
   std::optional<Error> open_transport();
   std::optional<Error> open_hypervisor();
   std::optional<Error> open_api();
+  void open_guest_feed();
   void send(const pb::PeerMessage& message);
   void receive(pb::PeerMessage message);
   void await_signal();
@@ -146,6 +152,7 @@ class Runtime final : public NodeService, private ControlledService {
   const std::shared_ptr<NodeStart> boot_ = start_;  // Guests and faults keep writing to its log.
   const std::unique_ptr<NodeFaults> faults_;        // null: none can be injected
   std::unique_ptr<Hypervisor> hypervisor_;
+  std::unique_ptr<GuestFeed> guest_feed_;
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<HeartbeatSocket> heartbeats_;
   InitialHeartbeats first_beats_;

@@ -16,6 +16,7 @@ Exits with 0 if the page works, 1 if it does not, and 77 if it needs something t
 import argparse
 import json
 import os
+import pwd
 import re
 import shlex
 import shutil
@@ -37,6 +38,7 @@ NEEDS = {
     r"(?:^|[|(;&]| -- ) *(jq|wsl|go|npm|ansible|ansible-playbook|/usr/bin/python3) ": r"needs \1",
     r"(?:^import|python3 -m) (winrm|pytest|pip)\b": r"needs_python \1",
     r" --script ": "needs_sandbox",
+    r"\b(redis-server|etcdctl) ": r"needs \1",
 }
 
 # Both preludes are one line long, so that a line of a script has its number on the page.
@@ -154,6 +156,21 @@ def isolated_environment(scratch, programs, page):
         "POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "FAILSIM_EXIT_WITH": str(os.getpid())}
 
 
+def become_ordinary_user(failsim, scratch):
+    """Gives up root, and returns a copy of the program that the new user can reach."""
+    (scratch / "bin").mkdir()
+    for name in failsim.name, "failsim-node":
+        shutil.copy(failsim.with_name(name), scratch / "bin")
+    user = pwd.getpwnam("nobody")
+    for path in scratch, *scratch.rglob("*"):
+        os.chown(path, user.pw_uid, user.pw_gid)
+    os.chdir("/")
+    os.setgroups([])
+    os.setgid(user.pw_gid)
+    os.setuid(user.pw_uid)
+    return scratch / "bin" / failsim.name
+
+
 def run_script(script, directory, environment, seconds):
     """Returns whether the script succeeded in time. Ends its background jobs."""
     bash = subprocess.Popen(["bash", script], cwd=directory, env=environment, stdin=subprocess.DEVNULL,
@@ -188,6 +205,7 @@ def main():
     parser.add_argument("failsim", type=lambda path: Path(path).absolute(), help="the program")
     parser.add_argument("page", type=Path, help="a Markdown file")
     parser.add_argument("--twice", action="store_true", help="type the page again in the same directory")
+    parser.add_argument("--ordinary-user", action="store_true", help="type it as nobody, if this runs as root")
     parser.add_argument("--powershell", metavar="FOLDER", help="install pwsh there, instead of using PATH")
     parser.add_argument("--timeout", metavar="SECONDS", type=float, default=120, help="for typing it once")
     options = parser.parse_args()
@@ -201,6 +219,8 @@ def main():
     with tempfile.TemporaryDirectory(prefix="page-") as name:
         scratch = Path(name)
         script, needs_powershell = write_script(blocks, len(prose), scratch)
+        if options.ordinary_user and os.geteuid() == 0:
+            options.failsim = become_ordinary_user(options.failsim, scratch)
         programs = [options.failsim] + ([find_powershell(options.powershell)] if needs_powershell else [])
         environment = isolated_environment(scratch, programs, options.page)
         (scratch / "work").mkdir()

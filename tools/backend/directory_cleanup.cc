@@ -9,11 +9,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cluster/base/units.h"
 #include "node/incident/evidence_json.h"
 #include "node/journal/action_journal.h"
+#include "node/journal/program_files.h"
 #include "storage/breakpoint_file.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/lockstep_client.h"
+#include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/operation_lock.h"
 #include "tools/backend/processes/node_disks.h"
 #include "tools/backend/snapshot_files.h"
@@ -42,6 +45,16 @@ bool is_sandbox_of(const ClusterDirectory& directory, const fs::path& process) {
   return false;
 }
 
+// The keeper of a guest program notices by itself that the supervisor has ended.
+void wait_for_programs(const ClusterDirectory& directory) {
+  for (const ProgramStatus& program : node::read_programs(directory.path())) {
+    const fs::path folder = directory.path() / node::kProgramsFolder / program.vm_id;
+    if (poll_until_true(kDownLimit, [&folder] { return !node::is_program_kept(folder); })) continue;
+    fail(Code::kTimeout, "The program in VM '" + program.vm + "' does not exit.",
+         "End it with: failsim guest stop " + shell_word(program.vm));
+  }
+}
+
 }  // namespace
 
 void kill_sandboxes(const ClusterDirectory& directory) {
@@ -63,6 +76,7 @@ void wait_or_kill(const ProcessMark& process) {
 }
 
 bool kill_leftovers(const ClusterDirectory& directory) {
+  wait_for_programs(directory);
   const std::optional<RunningProcesses> running = directory.processes();
   if (!running) return false;
   bool any = false;
@@ -102,6 +116,7 @@ void remove_content(const ClusterDirectory& directory, bool keeps_log) {
                                 directory.path() / "failpoints",
                                 lockstep_folder(directory),
                                 directory.path() / node::ActionJournal::kFolder,
+                                directory.path() / node::kProgramsFolder,
                                 directory.path() / incident::kEvidenceFile,
                                 directory.path() / kBreakpointsFolder,
                                 disks_folder(directory),

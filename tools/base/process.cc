@@ -131,6 +131,11 @@ bool is_stopped(const ProcessMark& mark) {
   return stat && stat->state == "T";
 }
 
+bool can_run(const ProcessMark& mark) {
+  const std::optional<ProcessStat> stat = stat_of(mark.pid);
+  return stat && stat->start_ticks == mark.start_ticks && stat->state != "T" && !stat->is_ending;
+}
+
 bool is_ending(const ProcessMark& mark) {
   if (!is_alive(mark)) return false;
   const std::optional<ProcessStat> stat = stat_of(mark.pid);

@@ -29,6 +29,8 @@ std::optional<ProcessMark> mark_of(pid_t pid);
 bool is_alive(const ProcessMark& mark);
 // It exists and does nothing: SIGSTOP.
 bool is_stopped(const ProcessMark& mark);
+// The process is alive, and neither stopped nor ending.
+bool can_run(const ProcessMark& mark);
 // The process is alive, but it was killed or has begun to exit. A slow disk can keep it so.
 bool is_ending(const ProcessMark& mark);
 

@@ -53,6 +53,7 @@ add_library(failsim_cli STATIC
   commands/policy_verbs.cc
   commands/power_verbs.cc
   commands/powershell_verbs.cc
+  commands/program_verbs.cc
   commands/property_verbs.cc
   commands/quorum_verbs.cc
   commands/remote_verbs.cc

@@ -259,6 +259,7 @@ const std::vector<Verb>& all_verbs() {
     append(verbs, node_verbs());
     append(verbs, vm_verbs());
     append(verbs, guest_verbs());
+    append(verbs, program_verbs());
     append(verbs, hardware_verbs());
     append(verbs, volume_verbs());
     append(verbs, migrate_verbs());

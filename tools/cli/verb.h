@@ -138,6 +138,7 @@ std::vector<Verb> power_verbs();
 std::vector<Verb> node_verbs();
 std::vector<Verb> vm_verbs();
 std::vector<Verb> guest_verbs();
+std::vector<Verb> program_verbs();
 std::vector<Verb> hardware_verbs();
 std::vector<Verb> volume_verbs();
 std::vector<Verb> migrate_verbs();

@@ -4,6 +4,7 @@
 #include "cluster/migration/migration_state.h"
 #include "cluster/state/group_status.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/base/readable.h"
 
 namespace failsim::cli {
 namespace {
@@ -45,6 +46,13 @@ std::string guest_of(const json::object& vm) {
          plain_in(guest, "counter") + ", boot " + plain_in(vm, "boots");
 }
 
+std::string run_of(const json::object& run) {
+  const std::string start = readable_in(run, "start_time");
+  if (run.at("ending") == "none") return start;
+  return start + "; " + plain(run.at("outcome")) +
+         (run.at("end_time").is_null() ? "" : " at " + readable_in(run, "end_time"));
+}
+
 std::string writes_of(const json::object& vm) {
   return show_rate(number_in(vm, "dirty_bytes_per_second")) + " into " +
          show_size(number_in(vm, "working_set_bytes")) + ", " + plain_in(vm, "pattern");
@@ -60,16 +68,26 @@ Columns vm_columns() {
           {"migration_state", "migration", migration_of}};
 }
 
-Columns vm_details() {
-  return {"name",
-          {"state", "", state_of},
-          "owner_node",
-          {"memory_bytes", "", memory_of},
-          "volume",
-          {"pattern", "guest writes", writes_of},
-          {"guest", "", guest_of},
-          {"migration_state", "migration", migration_of},
-          {"vm_id", "id"}};
+Columns vm_details(const json::object& vm) {
+  Columns columns = {"name",
+                     {"state", "", state_of},
+                     "owner_node",
+                     {"memory_bytes", "", memory_of},
+                     "volume",
+                     {"pattern", "guest writes", writes_of},
+                     {"guest", "", guest_of},
+                     {"migration_state", "migration", migration_of},
+                     {"vm_id", "id"}};
+  if (is_null_in(vm, "program")) return columns;
+  const json::object& program = vm.at("program").as_object();
+  const auto add = [&columns](const char* label, const std::string& text) {
+    columns.emplace_back("program", label, [text](const json::object&) { return text; });
+  };
+  add("program", plain(program.at("name")) + ", " + plain(program.at("state")) + ", at " +
+                     plain(program.at("address")));
+  for (const json::value& run : program.at("runs").as_array())
+    add("started", run_of(run.as_object()));
+  return columns;
 }
 
 std::string vm_phrase(const json::object& vm, const ProblemList& problems) {

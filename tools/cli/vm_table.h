@@ -11,7 +11,8 @@ namespace failsim::cli {
 // The columns of a table of VMs: the state, the owner, and how far a migration is.
 Columns vm_columns();
 // The lines of `vm show`.
-Columns vm_details();
+// The program of `guest run` is shown only if the VM has had one.
+Columns vm_details(const json::object& vm);
 
 // "web Running on node-1 (Data Transfer, 43 %)"
 std::string vm_phrase(const json::object& vm, const ProblemList& problems);

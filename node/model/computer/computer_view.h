@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "node/model/model.h"
+#include "node/model/program_status.h"
 #include "node/model/records/record_set.h"
 
 namespace failsim::model {
@@ -19,7 +20,9 @@ struct ComputerView {
   std::function<Result<records::RecordSet>(NodeId)> load = {};  // Without it, nothing is stored.
   std::map<NodeId, ComputerPower> power = {};  // For a node without an entry, its row decides.
   bool has_quorum = true;
+  std::function<std::vector<ProgramStatus>()> load_programs = {};  // It is called at most once.
 
+  std::map<std::string, ProgramStatus> programs = {};  // The key is the ID of the VM.
   std::map<NodeId, records::RecordSet> loaded = {};
   // A getter cannot fail, so the caller has to discard its result if this is set.
   std::optional<Error> error = {};

@@ -15,6 +15,7 @@
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/vm_state.h"
 #include "node/model/classes.h"
+#include "node/model/hyperv/program.h"
 #include "node/model/hyperv/vm_status.h"
 
 namespace failsim::model {
@@ -208,6 +209,10 @@ constexpr Property kVmProperties[] = {
      or_null(embedded(kGuest)),
      "The guest, if the owner node reports one.",
      guest_of},
+    ticking({{.json = "program"},
+             or_null(embedded(kGuestProgram)),
+             "The latest program of `failsim guest run`.",
+             program_of_vm}),
     {{.json = "left_failed"},
      kFlag,
      "True if the VM is off because it failed too often.",

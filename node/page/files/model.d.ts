@@ -125,6 +125,14 @@ export type Guest = {
   boot_id: number;
   executing: boolean;
 };
+export type GuestProgram = {
+  name: string;
+  address: string;
+  state: string;
+  starts: number;
+  pauses: number;
+  runs: Array<ProgramRun>;
+};
 export type HeartbeatStatus = {
   value: number;
   name: HeartbeatStatusName;
@@ -269,6 +277,13 @@ export type Problem = {
   fault_type: string | null;
   fault_severity: string | null;
 };
+export type ProgramRun = {
+  start_time: string;
+  end_time: string | null;
+  exit_code: number | null;
+  ending: string;
+  outcome: string;
+};
 export type Property = {
   name: string;
   value: unknown;
@@ -383,6 +398,7 @@ export type Vm = {
   status_information: ClusterGroupStatusInformation;
   job_id: number | null;
   guest: Guest | null;
+  program: GuestProgram | null;
   left_failed: boolean;
   assigned_memory_bytes: number;
   heartbeat: HeartbeatStatus;

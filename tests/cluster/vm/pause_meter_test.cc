@@ -38,6 +38,17 @@ TEST_F(Pauses, AWaitBelowTheThresholdIsNone) {
   EXPECT_TRUE(reported.empty());
 }
 
+TEST_F(Pauses, OnlyAnOperatorsStopChangesSinceWhenTheGuestRuns) {
+  meter.begin_service(10 * kMs);
+  meter.stop(pb::Outage::STORAGE, 20 * kMs);
+  meter.begin_service(30 * kMs);
+  EXPECT_EQ(meter.running_ns(), 10 * kMs);
+  meter.excuse(40 * kMs);
+  EXPECT_EQ(meter.running_ns(), 0);
+  meter.begin_service(50 * kMs);
+  EXPECT_EQ(meter.running_ns(), 50 * kMs);
+}
+
 TEST_F(Pauses, ALongWaitIsReportedWhileItLastsAndCountsFromItsBeginning) {
   meter.begin_write(100 * kMs);
   meter.execute(2100 * kMs);

@@ -9,7 +9,7 @@
 #include "cluster/base/unicode.h"
 #include "tests/temporary_directory.h"
 #include "tools/analysis/sweep/faults/cases.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep {
 namespace {

@@ -30,12 +30,10 @@ add_library(sweep STATIC
   judge/topic.cc
   judge/user_checks.cc
   program/answers.cc
-  program/clock_capability.cc
   program/clock_library.cc
   program/command_program.cc
   program/host_protection.cc
   program/process_status.cc
-  program/process_tree.cc
   program/program.cc
   program/prompt_pipe.cc
   program/script_program.cc
@@ -72,7 +70,7 @@ add_library(sweep STATIC
   runner.cc
   single_run.cc
   sweep.cc)
-target_link_libraries(sweep PUBLIC watch report)
+target_link_libraries(sweep PUBLIC guest_program watch report)
 
 add_subdirectory(report)
 target_link_libraries(sweep PRIVATE sweep_style)

@@ -8,7 +8,7 @@
 #include "tools/analysis/sweep/driver/interruption.h"
 #include "tools/analysis/sweep/driver/trials.h"
 #include "tools/analysis/sweep/driver/workspace.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/replay/replay_line.h"
 #include "tools/analysis/sweep/replay/request_log.h"
 #include "tools/analysis/sweep/run_account.h"

@@ -14,6 +14,7 @@
 //   coverage.json    what remote clients have asked for; remote/ is their disk
 //   observed-*.fsobs what the supervisor noted, if the cluster is recorded; the same in volume/
 //   actions/         the journal of faults and actions (node/journal/action_journal.h)
+//   programs/        the programs in VMs (node/journal/program_files.h)
 //   evidence.json    the last state of a virtual cluster, for `failsim explain`
 //   node-K/          store, node.log, run.json and recordings (*.fsrec, *.fsobs) of a node
 //   share-witness/   the same of a witness, as disk-witness/

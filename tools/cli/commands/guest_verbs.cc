@@ -6,8 +6,10 @@ namespace failsim::cli {
 std::vector<Verb> guest_verbs() {
   return {
       {"guest",
-       "Simulate what happens inside a guest: hang, restart, shutdown, memory growth",
+       "Run your own program in a guest, or simulate a hang, a restart, a shutdown or memory "
+       "growth",
        {},
+       "  failsim guest run db --detach -- redis-server --bind '{address}'\n"
        "  failsim guest hang web\n",
        nullptr},
       task_verb("guest hang",

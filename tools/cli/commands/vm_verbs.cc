@@ -73,8 +73,8 @@ int show_vm(Context& context, const Arguments& arguments) {
     show_stored_vm(context, arguments.text("NAME"));
     return 0;
   }
-  print_with_problems(context, vm_details(), "vm",
-                      context.client().get(vm_target(arguments.text("NAME"))).as_object());
+  const json::object vm = context.client().get(vm_target(arguments.text("NAME"))).as_object();
+  print_with_problems(context, vm_details(vm), "vm", vm);
   return 0;
 }
 

@@ -21,6 +21,7 @@
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/cluster_input.h"
 #include "tools/backend/cluster_file/csv_records.h"
+#include "tools/backend/program/program_folder.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::cli {
@@ -72,6 +73,11 @@ std::vector<Limit> limits() {
       {"a size", show_size(kMaximumSize), kRefused},
       {"a duration", duration(kMaximumDuration), kRefused},
       {"streams of a migration", std::to_string(kStreamsMax), kRefused},
+      {"VMs with a loopback address for a program", std::to_string(kMostGuestAddresses), kRefused},
+      {"output of a detached guest program", show_size(kMostProgramLogBytes),
+       "the older half is discarded"},
+      {"retained starts of a guest program", std::to_string(ProgramStatus::kRunsKept),
+       kOldestDiscarded},
       {"duration of a fault", duration(fault::kMaximumLease), kRefused},
       {"retained events", std::to_string(kEventsKept), kOldestDiscarded},
       {"retained outages of a VM", std::to_string(kOutagesKept), kOldestDiscarded},

@@ -29,6 +29,8 @@ void bench_idle(const Options& options, Report& report);
 void bench_dashboard(const Options& options, Report& report);
 void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
+void bench_programs(const Options& options, Report& report);
+void bench_busy_programs(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);
 void bench_script_sweep(const Options& options, Report& report);
 void bench_search(const Options& options, Report& report);

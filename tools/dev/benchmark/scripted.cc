@@ -1,5 +1,5 @@
-// The dashboard under load, and commands over WinRM. Browser and client are driven by scripts
-// beside their tests, which print a line of JSON for each figure.
+// The dashboard under load, commands over WinRM, and programs in VMs. Browser and clients are
+// driven by scripts beside their tests, which print a line of JSON for each figure.
 #include <sstream>
 
 #include "tools/base/json.h"
@@ -42,6 +42,17 @@ void bench_winrm(const Options& options, Report& report) {
   report_figures({runner, beside("failsim"), FAILSIM_POWERSHELL_DIR, "--measure",
                   std::to_string(options.count.value_or(0))},
                  report);
+}
+
+void bench_programs(const Options&, Report& report) {
+  const std::string runner = FAILSIM_SOURCE_DIR "/tests/programs/run";
+  report_figures({runner, beside("failsim"), "--measure"}, report);
+}
+
+void bench_busy_programs(const Options& options, Report& report) {
+  const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
+  const std::string runner = FAILSIM_SOURCE_DIR "/tests/programs/run";
+  report_figures({runner, beside("failsim"), "--measure", std::to_string(minutes)}, report);
 }
 
 }  // namespace failsim::bench

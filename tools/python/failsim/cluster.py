@@ -8,11 +8,13 @@ import shutil
 import subprocess
 import sys
 import urllib.request
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Literal, Union
 from urllib.error import HTTPError
 
 from .errors import ApiError, CommandError
+from .guest import Guest
 
 Backend = Literal["processes", "virtual"]
 Word = Union[str, int, "os.PathLike[str]"]
@@ -36,6 +38,7 @@ class Cluster:
         self.directory = Path(folder, "cluster").absolute()
         self.ready_file = self.directory.with_name("ready.json")
         self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        self.guests: list[Guest] = []
 
     def __enter__(self) -> Cluster:
         return self
@@ -102,6 +105,15 @@ class Cluster:
         if not any(word.startswith("for=") for word in line.split()):
             line += f" for={LONGEST_FAULT}"
         return Fault(self, self.ask("/v1/faults", {"order": line})["id"])
+
+    def guest(self, vm: str, command: Sequence[Word]) -> Guest:
+        """Runs a program in an existing VM. "{address}" in the command stands for the VM's loopback address."""
+        __tracebackhide__ = True
+        if isinstance(command, str):
+            raise TypeError('The command must be a list of words, such as ["redis-server", "--bind", "{address}"].')
+        started = self.failsim("guest", "run", vm, "--detach", "--", *command)
+        self.guests.append(Guest(self, started["vm"], started["address"]))
+        return self.guests[-1]
 
     def wait(self, condition: str, timeout: float = 30, *, since: int | None = None) -> None:
         """Waits as `failsim wait` does. Raises TimeoutError after `timeout` seconds of the cluster's time."""

@@ -3,11 +3,13 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Callable, Generator, Iterator, Sequence
+from functools import partial
 from typing import Any, cast, get_args
 
 import pytest
 
 from .cluster import Backend, Cluster, Word
+from .guest import LINES_IN_MESSAGE
 
 BACKENDS = get_args(Backend)
 
@@ -60,6 +62,7 @@ def cluster(
             pytest.fail("The marker failsim cannot change running_cluster, because other tests share it.", pytrace=False)
         shared: Cluster = request.getfixturevalue("running_cluster")
         shared.failsim("reset")
+        shared.guests[:] = [guest for guest in shared.guests if not guest.is_stopped]
         yield shared
     else:
         options = next((mark.args for mark in marks if mark.args), request.config.getini("failsim_options"))
@@ -74,11 +77,14 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
         return
     values = [getattr(item, "failsim_cluster", None), *getattr(item, "funcargs", {}).values()]
     for used in dict.fromkeys(value for value in values if isinstance(value, Cluster)):
-        section = ("failsim explain incident", _account_of(used))
-        if hasattr(report.longrepr, "addsection"):
-            report.longrepr.addsection(*section)  # JUnit XML includes only this kind of section.
-        else:
-            report.sections.append(section)
+        sections = [("failsim explain incident", _text_of("The account", used.incident))]
+        sections += [(f"failsim guest logs {guest.vm}", _text_of("The output", partial(guest.logs, LINES_IN_MESSAGE)))
+                     for guest in used.guests]
+        for section in sections:
+            if hasattr(report.longrepr, "addsection"):
+                report.longrepr.addsection(*section)  # JUnit XML includes only this kind of section.
+            else:
+                report.sections.append(section)
 
 
 def _new_cluster(folders: pytest.TempPathFactory, options: Sequence[Word], backend: Backend,
@@ -100,9 +106,9 @@ def _shares_cluster(request: pytest.FixtureRequest) -> bool:
         for scope in [request.cls, request.module, *conftests])
 
 
-def _account_of(used: Cluster) -> str:
+def _text_of(subject: str, read: Callable[[], str]) -> str:
     # An exception in a hook would end the whole session. pytest-timeout raises the last of these at any moment.
     try:
-        return used.incident()
+        return read()
     except (OSError, subprocess.SubprocessError, pytest.fail.Exception) as error:
-        return f"The account is not available: {error}"
+        return f"{subject} is not available: {error}"

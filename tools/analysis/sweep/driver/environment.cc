@@ -3,7 +3,7 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "tools/analysis/sweep/driver/time_limit.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/backend/client/nodes.h"
 
 namespace failsim::cli::sweep {

@@ -8,7 +8,7 @@
 #include "cluster/base/unicode.h"
 #include "node/api/interception.h"
 #include "tools/analysis/sweep/program/host_protection.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/script_program.h"
 #include "tools/backend/script_programs.h"
 

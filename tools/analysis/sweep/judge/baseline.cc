@@ -11,7 +11,7 @@
 
 #include "tools/analysis/sweep/judge/disruptions.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep {
 

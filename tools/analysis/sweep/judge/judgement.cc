@@ -12,7 +12,7 @@
 #include "tools/analysis/sweep/judge/foreign_absence.h"
 #include "tools/analysis/sweep/judge/monitor_checks.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep {
 namespace checks {

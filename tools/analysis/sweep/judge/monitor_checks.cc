@@ -1,7 +1,7 @@
 #include "tools/analysis/sweep/judge/monitor_checks.h"
 
 #include "tools/analysis/sweep/judge/judgement.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {

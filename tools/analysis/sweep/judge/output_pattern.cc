@@ -10,7 +10,7 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "cluster/base/unicode.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "tools/analysis/sweep/program/clock_library.h"
 #include "tools/analysis/sweep/program/preload/variables.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/prompt_pipe.h"
 #include "tools/analysis/sweep/program/supervision.h"
 #include "tools/analysis/sweep/run_clock.h"
@@ -41,7 +41,7 @@ class RunningCommand : public RunningCopy {
   RunningCommand(const std::vector<std::string>& words, const Environment& environment,
                  std::optional<PromptPipe> prompts)
       : prompts_(std::move(prompts)),
-        program_(words, environment, prompts_ ? prompts_->input() : -1) {}
+        program_(words, environment, {.input = prompts_ ? prompts_->input() : -1}) {}
 
   pid_t root() const override { return program_.guard(); }
   std::vector<int> descriptors() const override { return {program_.output()}; }

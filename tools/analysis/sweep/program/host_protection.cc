@@ -11,7 +11,7 @@
 #include <regex.h>
 
 #include "cluster/base/units.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/backend/birth.h"
 #include "tools/base/errors.h"
 

@@ -4,21 +4,19 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
 #include <stop_token>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/backend/program/process_tree.h"
+
 namespace failsim::cli::sweep {
 
 class RunClock;
 
 inline constexpr std::size_t kMostOutputBytes = std::size_t{16} << 20;
-
-// These are changes to the environment of this process. An empty value removes the variable.
-using Environment = std::map<std::string, std::string>;
 
 enum class StopReason : std::uint8_t {
   kNone,
@@ -91,5 +89,17 @@ class Program {
 
 // Returns a predicate such as "exited with 1: LAST LINE" or "did not end within 5m".
 std::string ending_text(const ProgramEnd& end);
+
+// Returns the list in this environment variable, with `value` as its first item.
+std::string in_front_of(const char* variable, const std::string& value, char separator);
+
+// Runs one of the sweep's own programs in real time, without input. Any thread may call this.
+ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
+                       std::chrono::milliseconds limit);
+
+// Returns the output without the escape sequences of terminals, as valid UTF-8.
+std::string printable(const std::string& output);
+// Returns the last line that is not blank, shortened for a message.
+std::string last_line_of(const std::string& output);
 
 }  // namespace failsim::cli::sweep

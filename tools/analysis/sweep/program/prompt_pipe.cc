@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "tools/analysis/sweep/program/process_status.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {

@@ -11,7 +11,7 @@
 #include "node/incident/evidence_json.h"
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/faults/kinds.h"
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/report/merge.h"
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/text.h"

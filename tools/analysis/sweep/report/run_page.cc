@@ -1,7 +1,7 @@
 // The page of one run has its outcome, its timeline, its output, and the account of its outages.
 #include <algorithm>
 
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/report/html.h"
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/result.h"

@@ -5,11 +5,11 @@
 // programs and direct system calls.
 #pragma once
 
-namespace failsim::cli::sweep {
+namespace failsim::cli {
 
 // Removes CAP_SYS_TIME from the calling thread and from the programs that it starts. An ordinary
 // user cannot remove it from set-user-ID programs such as sudo without breaking them, so those keep
 // it. Returns false if the kernel refuses. It is safe between fork and exec.
 [[nodiscard]] bool drop_clock_capability();
 
-}  // namespace failsim::cli::sweep
+}  // namespace failsim::cli

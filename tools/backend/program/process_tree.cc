@@ -1,4 +1,4 @@
-#include "tools/analysis/sweep/program/process_tree.h"
+#include "tools/backend/program/process_tree.h"
 
 #include <algorithm>
 #include <array>
@@ -9,9 +9,7 @@
 #include <iostream>
 #include <sstream>
 
-#include <boost/algorithm/string/trim.hpp>
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,21 +18,25 @@
 #include "cluster/base/units.h"
 #include "node/base/system_calls.h"
 #include "storage/posix_file.h"
-#include "tools/analysis/sweep/program/clock_capability.h"
+#include "tools/backend/program/clock_capability.h"
+#include "tools/backend/program/namespaces.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
 
-namespace failsim::cli::sweep {
+namespace failsim::cli {
 namespace {
 
 constexpr int kExitCannotRun = 126;
 constexpr int kExitBySignal = 128;
+// It asks a guard to send SIGTERM to its program.
+constexpr int kTerminateProgram = SIGUSR1;
 
 sigset_t guard_signals() {
   sigset_t signals;
   sigemptyset(&signals);
-  for (const int signal : {SIGCHLD, SIGINT, SIGTERM}) sigaddset(&signals, signal);
+  for (const int signal : {SIGCHLD, SIGINT, SIGTERM, kTerminateProgram})
+    sigaddset(&signals, signal);
   // Linux queues a blocked signal even if it is ignored, as SIGHUP is under nohup.
   struct sigaction hangup = {};
   ::sigaction(SIGHUP, nullptr, &hangup);
@@ -82,15 +84,19 @@ void let_child_finish(pid_t child, int signal) {
   }
 }
 
+enum class Guarded : std::uint8_t { kProgram, kGuard, kOwnProcess };
+
 // Returns the exit status of the child, or that of the signal which interrupted the wait.
-int guard(pid_t child, bool lets_finish = false) {
+int guard(pid_t child, Guarded guarded) {
   const sigset_t signals = guard_signals();
   std::optional<int> result;
   while (!result) {
     const int signal = ::sigwaitinfo(&signals, nullptr);
-    if (signal > 0 && signal != SIGCHLD) {
+    if (signal == kTerminateProgram) {
+      ::kill(child, guarded == Guarded::kGuard ? signal : SIGTERM);
+    } else if (signal > 0 && signal != SIGCHLD) {
       result = kExitBySignal + signal;
-      if (lets_finish) let_child_finish(child, signal);
+      if (guarded == Guarded::kOwnProcess) let_child_finish(child, signal);
       ::kill(child, SIGKILL);
     }
     int status = 0;
@@ -125,18 +131,35 @@ pid_t fork_with_death_signal(int signal) {
                                                                      : kExitCannotRun);
 }
 
-[[noreturn]] void guard_program(char* const* words, char* const* environment, int input, int output,
-                                pid_t parent) {
+// Returns only in the child.
+void fork_and_guard(Guarded guarded) {
+  const pid_t child = ::fork();
+  if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child, guarded));
+}
+
+// The end of `output` tells the parent that the guard has exited.
+[[noreturn]] void guard_program(char* const* words, char* const* environment, const Guarding& how,
+                                int output, pid_t parent) {
+  constexpr std::string_view kNoNamespace = "The program's namespaces cannot be created.\n";
+  ::setsid();
+  if (!how.shares_output) {
+    ::dup2(output, STDOUT_FILENO);
+    ::dup2(output, STDERR_FILENO);
+  }
+  ::dup2(how.input < 0 ? ::open("/dev/null", O_RDONLY) : how.input, STDIN_FILENO);
+  for_each_descriptor(STDERR_FILENO + 1, [&](int descriptor) {
+    if (descriptor != output && descriptor != how.held) ::close(descriptor);
+  });
+  if (how.has_namespaces && !unshare_processes()) exit_without_running(kNoNamespace);
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::_exit(kExitCannotRun);
-  ::setsid();
-  ::dup2(output, STDOUT_FILENO);
-  ::dup2(output, STDERR_FILENO);
-  ::dup2(input < 0 ? ::open("/dev/null", O_RDONLY) : input, STDIN_FILENO);
-  close_descriptors_from(STDERR_FILENO + 1);
-  const pid_t child = ::fork();
-  if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child));
+  if (how.has_namespaces) {
+    fork_and_guard(Guarded::kGuard);
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (!mount_own_proc()) exit_without_running(kNoNamespace);
+  }
+  fork_and_guard(Guarded::kProgram);
   ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
   sigset_t none;
   sigemptyset(&none);
@@ -172,11 +195,6 @@ bool is_executable(const fs::path& file) {
 
 }  // namespace
 
-std::string in_front_of(const char* variable, const std::string& value, char separator) {
-  const char* const present = std::getenv(variable);
-  return present == nullptr || *present == '\0' ? value : value + separator + present;
-}
-
 std::optional<fs::path> find_program(const std::string& program) {
   if (program.find('/') != std::string::npos) {
     return is_executable(program) ? std::optional<fs::path>(program) : std::nullopt;
@@ -207,7 +225,7 @@ void check_program(const std::string& program) {
 }
 
 GuardedProgram::GuardedProgram(std::vector<std::string> words, const Environment& changes,
-                               int input) {
+                               const Guarding& how) {
   std::vector<std::string> variables = variables_with(changes);
   const std::vector<char*> arguments = pointers_to(words);
   const std::vector<char*> environment = pointers_to(variables);
@@ -222,8 +240,7 @@ GuardedProgram::GuardedProgram(std::vector<std::string> words, const Environment
   sigset_t before;
   ::pthread_sigmask(SIG_BLOCK, &signals, &before);
   guard_ = ::fork();
-  if (guard_ == 0)
-    guard_program(arguments.data(), environment.data(), input, written.get(), parent);
+  if (guard_ == 0) guard_program(arguments.data(), environment.data(), how, written.get(), parent);
   set_signal_mask(before);
   if (guard_ < 0) fail_errno("Starting " + words.front() + " failed", "Check the process limit.");
 }
@@ -235,8 +252,18 @@ std::optional<int> GuardedProgram::read(std::string& text) {
   return got == 0 ? std::optional(wait()) : std::nullopt;
 }
 
-void GuardedProgram::kill() {
-  if (guard_ > 0 && ::kill(guard_, SIGTERM) == 0) wait();
+void GuardedProgram::terminate() const {
+  if (guard_ > 0) ::kill(guard_, kTerminateProgram);
+}
+
+std::string GuardedProgram::kill() {
+  std::string rest;
+  if (guard_ <= 0 || ::kill(guard_, SIGTERM) != 0) return rest;
+  wait();
+  std::array<char, 65536> buffer;
+  for (ssize_t got = 0; (got = ::read(output_.get(), buffer.data(), buffer.size())) > 0;)
+    rest.append(buffer.data(), static_cast<std::size_t>(got));
+  return rest;
 }
 
 int GuardedProgram::wait() {
@@ -245,23 +272,6 @@ int GuardedProgram::wait() {
   }
   guard_ = 0;
   return exit_code_in(status);
-}
-
-ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit) {
-  using Clock = std::chrono::steady_clock;
-  const Clock::time_point began = Clock::now();
-  ProgramEnd end;
-  end.limit = limit;
-  GuardedProgram program(words, environment);
-  while (!end.exit && end.duration < limit && end.output.size() <= kMostOutputBytes) {
-    pollfd readable{program.output(), POLLIN, 0};
-    ::poll(&readable, 1, static_cast<int>((limit - end.duration).count()));
-    end.exit = program.read(end.output);
-    end.duration = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
-  }
-  if (!end.exit) end.stopped = end.duration < limit ? StopReason::kFlood : StopReason::kTimeLimit;
-  return end;
 }
 
 void continue_under_guard(const std::function<void()>& clean_up) {
@@ -276,36 +286,9 @@ void continue_under_guard(const std::function<void()>& clean_up) {
   const pid_t child = fork_with_death_signal(SIGKILL);
   if (child == 0) return set_signal_mask(before);
   ::setsid();  // The guard has to survive a SIGKILL of the process group.
-  const int status = guard(child, true);
+  const int status = guard(child, Guarded::kOwnProcess);
   clean_up();
   ::_exit(status);
 }
 
-std::string printable(const std::string& output) {
-  std::string text;
-  for (std::size_t at = 0; at < output.size(); ++at) {
-    if (output.compare(at, 2, "\x1b[") == 0) {
-      at = output.find_first_not_of("0123456789;?", at + 2);
-      if (at == std::string::npos) break;
-    } else if (output[at] != '\r') {
-      text += output[at] == '\t' ? ' ' : output[at];
-    }
-  }
-  return as_lines(text);
-}
-
-std::string last_line_of(const std::string& output) {
-  constexpr std::size_t kColumns = 200;
-  std::string text = boost::trim_copy(printable(output));
-  // PowerShell prints the position and the category of an error below its message.
-  if (text.find("+ FullyQualifiedErrorId", text.rfind('\n') + 1) != std::string::npos) {
-    for (std::size_t end = text.rfind('\n'); end != std::string::npos; end = text.rfind('\n')) {
-      const std::string line = boost::trim_copy(text.substr(end));
-      if (!line.empty() && !line.starts_with('+') && !line.starts_with("At ")) break;
-      text.resize(end);
-    }
-  }
-  return cut_to_columns(boost::trim_copy(text.substr(text.rfind('\n') + 1)), kColumns);
-}
-
-}  // namespace failsim::cli::sweep
+}  // namespace failsim::cli

@@ -1,4 +1,4 @@
-#include "tools/analysis/sweep/program/clock_capability.h"
+#include "tools/backend/program/clock_capability.h"
 
 #include <array>
 
@@ -7,7 +7,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-namespace failsim::cli::sweep {
+namespace failsim::cli {
 namespace {
 
 // The kernel removes the capability from the ambient set, too.
@@ -38,4 +38,4 @@ bool drop_clock_capability() {
   return drop_from_own_sets() && prevent_regaining();
 }
 
-}  // namespace failsim::cli::sweep
+}  // namespace failsim::cli

@@ -2,12 +2,13 @@
 //
 // A guard process is the subreaper of the program (PR_SET_CHILD_SUBREAPER), so orphans become its
 // children. When the program exits or the guard is signalled, the guard kills all its children
-// until it has none.
+// until it has none. In a PID namespace, a second guard is process 1, so that the processes end
+// even if both guards are killed.
 #pragma once
 
-#include <chrono>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,24 +16,31 @@
 #include <sys/types.h>
 
 #include "storage/posix_file.h"
-#include "tools/analysis/sweep/program/program.h"
 
-namespace failsim::cli::sweep {
+namespace failsim::cli {
 
-// Returns the list in this environment variable, with `value` as its first item.
-std::string in_front_of(const char* variable, const std::string& value, char separator);
+// These are changes to the environment of this process. An empty value removes the variable.
+using Environment = std::map<std::string, std::string>;
 
 // Returns the executable file of the program. A name without a slash is sought in PATH.
 std::optional<std::filesystem::path> find_program(const std::string& program);
 // Throws a usage error unless there is such a file.
 void check_program(const std::string& program);
 
+struct Guarding {
+  int input = -1;  // Without this descriptor, the standard input is empty.
+  bool shares_output =
+      false;  // The program prints where this process does, and read() gets nothing.
+  bool has_namespaces = false;  // See namespaces.h.
+  int held = -1;                // The guard keeps this descriptor until the last process has ended.
+};
+
 // Runs a program, and kills it when the object is destroyed or the creating thread ends. The
 // program lacks the capability to set the computer's clock.
 class GuardedProgram {
  public:
-  // Without the descriptor `input`, the standard input is empty.
-  GuardedProgram(std::vector<std::string> words, const Environment& changes, int input = -1);
+  GuardedProgram(std::vector<std::string> words, const Environment& changes,
+                 const Guarding& how = {});
   ~GuardedProgram() { kill(); }
   GuardedProgram(const GuardedProgram&) = delete;
   GuardedProgram& operator=(const GuardedProgram&) = delete;
@@ -42,8 +50,10 @@ class GuardedProgram {
   int output() const { return output_.get(); }
   // Appends the available output, and returns the exit code once the program has ended.
   std::optional<int> read(std::string& text);
-  // Returns when all processes of the program have ended.
-  void kill();
+  // Sends SIGTERM to the first process of the program.
+  void terminate() const;
+  // Returns the unread output when all processes of the program have ended.
+  std::string kill();
 
  private:
   int wait();
@@ -52,19 +62,10 @@ class GuardedProgram {
   pid_t guard_ = 0;
 };
 
-// Runs one of the sweep's own programs in real time, without input. Any thread may call this.
-ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit);
-
 // Returns only in a new process that has a guard. After the last process has ended, also after
 // Control-C, the guard calls `clean_up`, and the calling process exits with the new one's status.
 // A signal is passed on to the new process, which has a minute to exit.
 // There must be no other thread yet.
 void continue_under_guard(const std::function<void()>& clean_up);
 
-// Returns the output without the escape sequences of terminals, as valid UTF-8.
-std::string printable(const std::string& output);
-// Returns the last line that is not blank, shortened for a message.
-std::string last_line_of(const std::string& output);
-
-}  // namespace failsim::cli::sweep
+}  // namespace failsim::cli

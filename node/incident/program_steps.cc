@@ -1,0 +1,75 @@
+// Adds the starts and ends of guest programs to the incidents that caused them.
+#include "node/incident/inquiry.h"
+
+namespace failsim::incident {
+namespace {
+
+// A program starts when its guest has booted, which the log records a moment after the outage.
+constexpr Duration kProgramFollowsWithin = 2 * kSecond;
+
+const Role* role_of_program(const History& history, const ProgramStatus& program,
+                            std::int64_t time) {
+  for (const Role& role : history.roles()) {
+    if (role.row != nullptr && role.row->vm_id() == program.vm_id) return &role;
+  }
+  return history.role_named(program.vm, time);
+}
+
+}  // namespace
+
+Draft& Inquiry::failure_of_program(const ProgramStatus& program, const ProgramRun& run,
+                                   const Role& vm) {
+  Draft& draft = draft_for(
+      {.kind = Cause::Kind::kCluster,
+       .text = "The program " + program.name + " in " + vm.name + " " + run.outcome() + ".",
+       .object = vm.object()},
+      history_.event_time(run.end_ns));
+  draft.has_failure = true;
+  return draft;
+}
+
+Draft* Inquiry::program_failure_before(const Role& vm, std::int64_t time) {
+  for (const ProgramStatus& program : evidence_.programs) {
+    const ProgramRun* latest = nullptr;
+    for (const ProgramRun& run : program.runs) {
+      if (history_.event_time(run.start_ns) <= time) latest = &run;
+    }
+    if (latest != nullptr && latest->has_failed() && history_.event_time(latest->end_ns) <= time &&
+        role_of_program(history_, program, time) == &vm) {
+      return &failure_of_program(program, *latest, vm);
+    }
+  }
+  return nullptr;
+}
+
+void Inquiry::add_program_steps(const ProgramStatus& program) {
+  if (program.runs.empty()) return;
+  const Role* const vm =
+      role_of_program(history_, program, history_.event_time(program.runs.back().start_ns));
+  if (vm == nullptr) return;
+  const auto add = [&](std::int64_t plain_time, const std::string& predicate, Draft* draft,
+                       bool follows_guest) {
+    const std::int64_t time = history_.event_time(plain_time);
+    const auto later = outages_[vm].upper_bound(time);
+    if (follows_guest && later != outages_[vm].begin() &&
+        time - kProgramFollowsWithin <= std::prev(later)->second.to) {
+      draft = std::prev(later)->second.draft;
+    }
+    if (draft == nullptr) {
+      draft = &planned(Cause::Kind::kOperator,
+                       "The program " + program.name + " ran in " + vm->name + ".", time);
+    }
+    remark(*draft, time, {"The program # in @ " + predicate + ".", vm->object(), {}, program.name});
+  };
+  using enum ProgramRun::Ending;
+  for (const ProgramRun& run : program.runs) {
+    const bool is_first = &run == &program.runs.front() && program.starts == program.runs.size();
+    add(run.start_ns, is_first ? "started" : "started again", nullptr, !is_first);
+    if (run.end_ns == 0) continue;
+    add(run.end_ns, run.outcome(),
+        run.has_failed() ? &failure_of_program(program, run, *vm) : nullptr,
+        run.ending == kReboot || run.ending == kShutdown || run.ending == kTurnedOff);
+  }
+}
+
+}  // namespace failsim::incident

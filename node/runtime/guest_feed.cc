@@ -1,0 +1,190 @@
+#include "node/runtime/guest_feed.h"
+
+#include <array>
+#include <cerrno>
+#include <mutex>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "cluster/state/vm_row.h"
+#include "node/base/timer.h"
+#include "node/hypervisor/activity_listener.h"
+
+namespace failsim::node {
+namespace {
+
+constexpr Duration kAcceptAgainAfter = 100 * kMillisecond;
+constexpr auto kFeedReadable = boost::asio::posix::stream_descriptor::wait_read;
+
+// `use` is bind or connect. The result is -1 if it fails.
+int open_feed_socket(const std::string& address, int (*use)(int, const sockaddr*, socklen_t)) {
+  sockaddr_un name{.sun_family = AF_UNIX, .sun_path = {}};
+  ("failsim-guests-" + address).copy(name.sun_path + 1, sizeof name.sun_path - 1);
+  const int socket = ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+  if (socket < 0 || use(socket, reinterpret_cast<const sockaddr*>(&name), sizeof name) == 0)
+    return socket;
+  const int reason = errno;
+  ::close(socket);
+  errno = reason;
+  return -1;
+}
+
+std::optional<ucred> feed_peer(int socket) {
+  ucred peer{};
+  socklen_t size = sizeof peer;
+  if (::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) return std::nullopt;
+  return peer;
+}
+
+pb::VmStanding::Phase standing_phase(const pb::Vm& vm) {
+  if (vm.has_operation() && !vm.operation().has_failure() &&
+      plan_under_way(vm).steps[vm.operation().step()].takes == Work::kShutdown) {
+    return pb::VmStanding::SHUTTING_DOWN;
+  }
+  if (state_of(vm) == VmState::kRunning && !is_starting(vm)) return pb::VmStanding::BOOTED;
+  const bool stays_off = state_of(vm) == VmState::kTurnedOff && !vm.has_operation() &&
+                         !vm.waits_for_room() && !vm.has_saved_state();
+  return stays_off ? pb::VmStanding::OFF : pb::VmStanding::WAITING;
+}
+
+pb::VmStanding standing_of_vm(const pb::Vm* vm) {
+  pb::VmStanding standing;
+  standing.set_phase(vm == nullptr ? pb::VmStanding::DELETED : standing_phase(*vm));
+  if (vm == nullptr) return standing;
+  standing.set_name(vm->name());
+  standing.set_boot_id(vm->boot_id());
+  standing.set_has_failed_application(vm->has_failed_application());
+  return standing;
+}
+
+}  // namespace
+
+std::optional<FileDescriptor> subscribe_to_guest(const std::string& address, int process,
+                                                 const std::string& vm_id) {
+  FileDescriptor socket(open_feed_socket(address, ::connect));
+  const std::optional<ucred> peer = feed_peer(socket.get());
+  if (!peer || peer->pid != process ||
+      ::send(socket.get(), vm_id.data(), vm_id.size(), MSG_NOSIGNAL) < 0) {
+    return std::nullopt;
+  }
+  return socket;
+}
+
+// Both the event loop and the guest thread send through it.
+class GuestFeed::Channel final : public ActivityListener {
+ public:
+  explicit Channel(FileDescriptor socket) : socket_(std::move(socket)) {}
+
+  void take(const std::optional<pb::GuestActivity>& activity) override {
+    const std::lock_guard lock(mutex_);
+    if (activity.has_value() == report_.has_activity() &&
+        (!activity || activity->SerializeAsString() == report_.activity().SerializeAsString())) {
+      return;
+    }
+    report_.clear_activity();
+    if (activity) *report_.mutable_activity() = *activity;
+    send();
+  }
+
+  void take(const pb::VmStanding& standing, const Applied& applied) {
+    const std::lock_guard lock(mutex_);
+    if (report_.has_vm() && standing.SerializeAsString() == report_.vm().SerializeAsString())
+      return;
+    *report_.mutable_vm() = standing;
+    report_.set_recovery(applied.state.cluster().recovery_epoch());
+    report_.set_index(applied.index);
+    send();
+  }
+
+ private:
+  void send() {
+    const std::string bytes = report_.SerializeAsString();
+    if (::send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL) < 0)
+      ::shutdown(socket_.get(), SHUT_RDWR);
+  }
+
+  const FileDescriptor socket_;
+  std::mutex mutex_;
+  pb::HostReport report_;
+};
+
+struct GuestFeed::Subscriber {
+  boost::asio::posix::stream_descriptor socket;
+  std::shared_ptr<Channel> channel;
+  std::string vm_id = {};
+  std::string guest = {};  // It is empty until this node knows the VM.
+};
+
+GuestFeed::GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, ReadState read_state)
+    : io_(io), hypervisor_(hypervisor), read_state_(std::move(read_state)), listener_(io) {}
+
+GuestFeed::~GuestFeed() = default;
+
+std::optional<Error> GuestFeed::listen(const std::string& address) {
+  const int socket = open_feed_socket(address, ::bind);
+  if (socket >= 0) listener_.assign(socket);
+  if (socket < 0 || ::listen(socket, SOMAXCONN) != 0)
+    return system_error("listen for guest programs at", address);
+  await_connection();
+  return std::nullopt;
+}
+
+void GuestFeed::await_connection() {
+  listener_.async_wait(kFeedReadable, [this](boost::system::error_code closed) {
+    if (closed) return;
+    FileDescriptor socket(
+        ::accept4(listener_.native_handle(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+    const int copy = ::fcntl(socket.get(), F_DUPFD_CLOEXEC, 0);
+    // The process may be out of descriptors.
+    if (copy < 0) return call_after(io_, kAcceptAgainAfter, [this] { await_connection(); });
+    Subscriber subscriber{{io_, copy}, std::make_shared<Channel>(std::move(socket))};
+    if (const std::optional<ucred> peer = feed_peer(copy); peer && peer->uid == ::geteuid())
+      await_message(subscribers_.insert(subscribers_.end(), std::move(subscriber)));
+    await_connection();
+  });
+}
+
+// The first message names the VM. Anything else ends the connection.
+void GuestFeed::await_message(std::list<Subscriber>::iterator subscriber) {
+  subscriber->socket.async_wait(kFeedReadable, [this,
+                                                subscriber](boost::system::error_code closed) {
+    if (closed) return;
+    std::array<char, 256> bytes{};
+    const ssize_t size = ::recv(subscriber->socket.native_handle(), bytes.data(), bytes.size(), 0);
+    if (size < 0 && errno == EAGAIN) return await_message(subscriber);
+    if (size <= 0 || !subscriber->vm_id.empty()) {
+      subscribers_.erase(subscriber);
+      return;
+    }
+    subscriber->vm_id.assign(bytes.data(), static_cast<std::size_t>(size));
+    if (const std::optional<Applied> applied = read_state_()) update(*subscriber, *applied);
+    await_message(subscriber);
+  });
+}
+
+void GuestFeed::state_changed() {
+  const std::optional<Applied> applied = subscribers_.empty() ? std::nullopt : read_state_();
+  if (!applied) return;
+  for (Subscriber& subscriber : subscribers_) {
+    if (!subscriber.vm_id.empty()) update(subscriber, *applied);
+  }
+}
+
+void GuestFeed::update(Subscriber& subscriber, const Applied& applied) {
+  const bool is_new = subscriber.guest.empty();
+  if (is_new) {
+    for (const auto& [name, vm] : applied.state.vms()) {
+      if (vm->vm_id() == subscriber.vm_id) subscriber.guest = guest_name_of(*vm);
+    }
+  }
+  const pb::Vm* vm = applied.state.vm_of_guest(subscriber.guest);
+  if (vm != nullptr && vm->vm_id() != subscriber.vm_id) vm = nullptr;
+  subscriber.channel->take(standing_of_vm(vm), applied);
+  if (is_new && vm != nullptr) hypervisor_.watch(subscriber.guest, subscriber.channel);
+}
+
+}  // namespace failsim::node

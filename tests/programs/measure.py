@@ -1,0 +1,170 @@
+"""measure.py [MINUTES]: prints a line of JSON for each figure of `tools/bench programs`.
+
+With MINUTES, it only counts how often a program is stopped beside two busy loops.
+"""
+import json
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+
+from failsim import Cluster
+from service import PORT
+from witness import SETTINGS, Service, echoes, until
+
+TOLERANCE_MS = 100
+WAIT_THRESHOLD_MS = 2000
+MIGRATIONS = 41
+
+
+def report(of, metric, value, unit, most=None):
+    print(json.dumps({"of": of, "metric": metric, "value": value, "unit": unit} | ({} if most is None else {"most": most})), flush=True)
+
+
+class Client:
+    """Asks the service every millisecond. Silence also ends with a reset, which is when the program starts again."""
+
+    def __init__(self, address):
+        self.times, self.resets, self.is_done = [], 0, False
+        threading.Thread(target=self.ask, args=(address,), daemon=True).start()
+        self.wait_for_replies()
+
+    def ask(self, address):
+        while not self.is_done:
+            with socket.socket() as connection:
+                if connection.connect_ex((address, PORT)) == 0:
+                    while not self.is_done and echoes(connection):
+                        self.times.append(time.monotonic())
+                        time.sleep(0.001)
+                    self.times.append(time.monotonic())
+                    self.resets += 1
+            time.sleep(0.001)
+
+    def wait_for_replies(self):
+        before = len(self.times)
+        until(lambda: len(self.times) > before + 100, "the service replied")
+
+    def silence_during(self, action):
+        """Returns the longest silence in milliseconds."""
+        first = len(self.times) - 1
+        action()
+        self.wait_for_replies()
+        times = self.times[first:]
+        return 1000 * max(later - earlier for earlier, later in zip(times, times[1:]))
+
+
+def downtime_ms(cluster):
+    def settled():
+        outages = cluster.ask("/v1/objects/outage")
+        return all(one["end_time"] and not one["is_estimate"] for one in outages) and [outages]
+    return {one["start_time"]: one["duration_ms"] for one in until(settled, "the outages were measured")[0]}
+
+
+def measure_rows(cluster, client):
+    def for_a_while(fault, seconds):
+        with cluster.fault(fault.replace("OWNER", cluster.ask("/v1/vms/db")["owner_node"])):
+            time.sleep(seconds)
+
+    def between(stop, resume):
+        cluster.failsim(*stop.split(), "db")
+        time.sleep(1)
+        cluster.failsim(*resume.split(), "db")
+
+    def without_lease():
+        owner = cluster.ask("/v1/vms/db")["owner_node"]
+        for_a_while("freeze " + ",".join({"node-1", "node-2", "node-3"} - {owner}), 5)
+
+    def post_copy_wait():
+        cluster.failsim("migrate", "db", "--on-no-convergence", "post-copy", "--max-rounds", 1, "--downtime-limit", "10ms", "--bandwidth", "16MiB/s", "--no-wait")
+        cluster.wait("vm(db).migration_state == 0 or vm(db).owner != " + cluster.ask("/v1/vms/db")["owner_node"])
+        for_a_while("link-hold all<->all class=data", 3)
+
+    def slow_boot():
+        cluster.failsim("property", "set", "vm/db", "BootTime", 1000)
+        cluster.failsim("vm", "reset", "db")
+
+    rows = [
+        ("live migration", lambda: cluster.failsim("migrate", "db"), 0, 0),
+        ("quick migration", lambda: cluster.failsim("migrate", "db", "--type", "quick"), 0, 0),
+        ("hung guest", lambda: between("guest hang", "guest recover"), 0, 0),
+        ("frozen host", lambda: for_a_while("freeze OWNER", 1), 0, 0),
+        ("expired lease", without_lease, 0, 0),
+        ("stalled disk", lambda: for_a_while("volume-stall", 4), WAIT_THRESHOLD_MS, 0),
+        ("wait for pages", post_copy_wait, WAIT_THRESHOLD_MS, 0),
+        ("killed host", lambda: for_a_while("kill OWNER", 1), 0, 1),
+        ("host that dies silently", lambda: for_a_while("kill OWNER evidence=silent", 8), 0, 1),
+        ("crashed guest", lambda: for_a_while("guest-crash db", 2), 0, 1),
+        ("reset with a boot of 1 s", slow_boot, 0, 1),
+    ]
+    for name, action, threshold, resets in rows:
+        known, resets_before = downtime_ms(cluster), client.resets
+        silence = client.silence_during(action)
+        cluster.wait("node(node-1).state == Up and node(node-2).state == Up and node(node-3).state == Up and vm(db).migration_state == 0")
+        time.sleep(1)
+        outage = max(length for start, length in downtime_ms(cluster).items() if start not in known)
+        report(name, "outage", outage, "ms")
+        report(name, "silence_error", round(abs(silence - (outage - threshold)), 1), "ms", TOLERANCE_MS)
+        assert client.resets - resets_before == resets, f"{name}: the connection was reset {client.resets - resets_before} times."
+
+
+def measure_migrations(cluster, client):
+    results = []
+    silences = [client.silence_during(lambda: results.append(cluster.failsim("migrate", "db"))) for _ in range(MIGRATIONS)]
+    guest = statistics.median(result["downtime_ms"] for result in results)
+    report("live migrations", "guest_pause_p50", guest, "ms")
+    report("live migrations", "client_pause_p50", round(statistics.median(silences), 1), "ms", guest + 5)
+
+
+def measure_redis(cluster):
+    def throughput(address):
+        until(lambda: subprocess.run(["redis-cli", "-h", address, "ping"], capture_output=True).returncode == 0, "Redis replied")
+        printed = subprocess.check_output(["redis-benchmark", "-h", address, "-t", "set", "-n", "100000", "--csv"], text=True)
+        return float(printed.splitlines()[-1].split(",")[1].strip('"'))
+
+    address = cluster.failsim("guest", "address", "db")["address"]
+    command = ["redis-server", "--bind", address, "--save", ""]
+    alone, in_vm = [], []
+    for _ in range(5):
+        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as server:
+            alone.append(throughput(address))
+            server.terminate()
+        with cluster.guest("db", command):
+            in_vm.append(throughput(address))
+    report("Redis alone", "throughput", statistics.median(alone), "requests/s")
+    report("Redis in a VM", "throughput", statistics.median(in_vm), "requests/s")
+
+
+def measure_busy_machine(cluster, minutes):
+    with cluster.guest("db", Service().command) as db:
+        loops = [subprocess.Popen(["sh", "-c", "while :; do :; done"]) for _ in range(2)]
+        try:
+            time.sleep(60 * minutes)
+        finally:
+            for loop in loops:
+                loop.kill()
+        outages = len(cluster.ask("/v1/objects/outage"))
+        report("beside two busy loops", "outages", outages, "outages")
+        report("beside two busy loops", "stops", db.status()["pauses"], "stops", outages)
+
+
+def main():
+    minutes = float(sys.argv[1]) if len(sys.argv) > 1 else 0
+    with tempfile.TemporaryDirectory() as folder, Cluster(folder) as cluster:
+        cluster.start(*[] if minutes else SETTINGS)
+        cluster.failsim("vm", "create", "db", "--memory", "64MiB", "--dirty-rate", "8MiB/s", "--start")
+        if minutes:
+            return measure_busy_machine(cluster, minutes)
+        cluster.failsim("property", "set", "group/db", "FailoverThreshold", 1000)
+        measure_redis(cluster)
+        with cluster.guest("db", Service().command) as db:
+            client = Client(db.address)
+            measure_migrations(cluster, client)
+            measure_rows(cluster, client)
+            client.is_done = True
+
+
+if __name__ == "__main__":
+    main()

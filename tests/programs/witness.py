@@ -1,0 +1,73 @@
+"""Observes a guest program from outside: through /proc, and as its client."""
+import socket
+import sys
+import time
+import uuid
+from pathlib import Path
+
+from service import PORT
+
+SERVICE = str(Path(__file__).with_name("service.py"))
+# A dead node is noticed at once. A frozen one takes this long, which a busy machine does not reach.
+SETTINGS = ["--set", "SameSubnetDelay=500", "--set", "SameSubnetThreshold=8"]
+PATIENCE = 60
+
+
+def until(holds, what):
+    """Returns the first true result of `holds`."""
+    deadline = time.monotonic() + PATIENCE
+    while not (result := holds()):
+        assert time.monotonic() < deadline, f"It never happened that {what}."
+        time.sleep(0.01)
+    return result
+
+
+def processes_with(mark):
+    """Returns the state of each living process that has this argument, apart from failsim's own."""
+    states = {}
+    for folder in Path("/proc").glob("[0-9]*"):
+        try:
+            words = (folder / "cmdline").read_bytes().split(b"\0")
+            state = (folder / "stat").read_text().rpartition(") ")[2][0]
+        except (FileNotFoundError, ProcessLookupError):
+            continue
+        if mark.encode() in words and not words[0].endswith(b"failsim"):
+            states[int(folder.name)] = state
+    return states
+
+
+class Service:
+    """One instance of service.py, which has two processes."""
+
+    def __init__(self):
+        self.mark = f"service-{uuid.uuid4()}"
+        self.command = [sys.executable, "-S", "-E", SERVICE, "{address}", self.mark]
+
+    def processes(self):
+        return processes_with(self.mark)
+
+    def wait_until_stopped(self):
+        until(lambda: list(self.processes().values()) == ["T", "T"], "both processes were stopped")
+
+    def wait_until_gone(self):
+        until(lambda: not self.processes(), "all processes were gone")
+
+
+def connect(address):
+    def attempt():
+        try:
+            return socket.create_connection((address, PORT), PATIENCE)
+        except ConnectionRefusedError:
+            return None
+    connection = until(attempt, "the service listened")
+    assert echoes(connection)
+    return connection
+
+
+def echoes(connection):
+    """Returns false if the connection has ended."""
+    try:
+        connection.sendall(b"x")
+        return connection.recv(1) == b"x"
+    except (ConnectionResetError, BrokenPipeError):
+        return False

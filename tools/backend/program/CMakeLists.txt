@@ -1,0 +1,10 @@
+# Runs the user's own programs: in a VM, and for the fault sweep.
+add_library(guest_program STATIC
+  clock_capability.cc
+  keeper.cc
+  namespaces.cc
+  process_tree.cc
+  program_folder.cc
+  tree_pause.cc
+  vm_feed.cc)
+target_link_libraries(guest_program PUBLIC launcher)

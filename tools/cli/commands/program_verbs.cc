@@ -1,0 +1,125 @@
+// The subcommands of `guest` that run the user's own program in a VM.
+#include <iostream>
+
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "tools/backend/program/keeper.h"
+#include "tools/backend/program/program_folder.h"
+#include "tools/cli/verb.h"
+
+namespace failsim::cli {
+namespace {
+
+constexpr const char* kProgramLimits =
+    "Unsynced writes survive a failover, so a pass says nothing about fsync. The program's memory "
+    "is not what a migration copies, its clock does not lag, and faults between nodes do not cut "
+    "its traffic";
+
+ProgramFolder program_folder_in(Context& context, const Arguments& arguments) {
+  require_guest_programs(context.directory());
+  return ProgramFolder::of_program(context.client(), arguments.text("NAME"));
+}
+
+int run_in_guest(Context& context, const Arguments& arguments) {
+  if (!arguments.given(kCommandArgument)) {
+    fail_usage("`failsim guest run` needs a command after `--`.",
+               "Write it like: failsim guest run db -- redis-server --bind '{address}'");
+  }
+  const GuestProgramOptions options{
+      arguments.text("NAME"), arguments.all(kCommandArgument),
+      [&context](const std::string& text) { context.output().message(text); }};
+  if (!arguments.flag("--detach")) return run_guest_program(context.client(), options);
+  detach_guest_program(context.client(), options);
+  const ProgramFolder folder = program_folder_in(context, arguments);
+  if (context.json())
+    context.output().data(
+        json::object{{"vm", folder.vm()}, {"address", folder.address(context.client())}});
+  context.output().message(
+      "Its unsynced writes will survive a failover. See its output with: failsim guest logs " +
+      shell_word(folder.vm()));
+  return 0;
+}
+
+int print_guest_address(Context& context, const Arguments& arguments) {
+  const ProgramFolder folder = program_folder_in(context, arguments);
+  const std::string address = folder.address(context.client());
+  if (context.json()) {
+    context.output().data(json::object{{"vm", folder.vm()}, {"address", address}});
+  } else {
+    context.output().line(address);
+  }
+  return 0;
+}
+
+std::string last_lines_of(const std::string& text, std::uint64_t count) {
+  std::size_t begin = text.size();
+  for (; count != 0 && begin != 0; --count)
+    begin = begin == 1 ? 0 : text.rfind('\n', begin - 2) + 1;
+  return text.substr(begin);
+}
+
+int print_guest_logs(Context& context, const Arguments& arguments) {
+  const std::uint64_t lines = tail_count(arguments);
+  const ProgramFolder folder = program_folder_in(context, arguments);
+  if (!folder.status()) {
+    fail(Code::kNotFound, "VM '" + folder.vm() + "' has had no program.",
+         "Start one with: failsim guest run " + shell_word(folder.vm()) + " --detach -- COMMAND");
+  }
+  const std::string text = last_lines_of(folder.log(), lines);
+  if (context.json()) {
+    context.output().data(json::object{{"vm", folder.vm()}, {"output", as_lines(text)}});
+  } else {
+    std::cout << text << std::flush;
+  }
+  return 0;
+}
+
+int stop_in_guest(Context& context, const Arguments& arguments) {
+  require_guest_programs(context.directory());
+  const std::string vm = arguments.text("NAME");
+  const bool was_running = stop_guest_program(context.client(), vm);
+  if (context.json()) {
+    context.output().data(json::object{{"vm", vm}, {"stopped", was_running}});
+  } else {
+    context.output().line(was_running ? "The program in " + vm + " has ended."
+                                      : "No program runs in " + vm + ".");
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::vector<Verb> program_verbs() {
+  const Argument name = positional("NAME", "The name of the VM");
+  return {
+      {"guest run",
+       "Run your own program in a VM, so that it stops, continues and dies with the guest",
+       {name,
+        repeated_positional(kCommandArgument,
+                            std::string("After `--`: the program and its arguments, in which "
+                                        "{address} stands for the VM's loopback address. ") +
+                                kProgramLimits),
+        flag("-d,--detach",
+             "Leave the program running in the background, until the cluster stops")},
+       "  failsim guest run db --detach -- redis-server --bind '{address}'\n"
+       "  failsim guest run web -- python3 -m http.server --bind '{address}'\n",
+       run_in_guest},
+      {"guest address",
+       "Print the loopback address of a VM, on which its program can listen",
+       {name},
+       "  failsim guest address db\n",
+       print_guest_address},
+      {"guest logs",
+       "Print the output of a VM's detached program",
+       {name, option("--tail", "COUNT", "Print only this many of the last lines")},
+       "  failsim guest logs db --tail 20\n",
+       print_guest_logs},
+      {"guest stop",
+       "End the program in a VM with SIGTERM, and kill it after five seconds",
+       {name},
+       "  failsim guest stop db\n",
+       stop_in_guest},
+  };
+}
+
+}  // namespace failsim::cli
