@@ -72,6 +72,7 @@ class Coordinator {
 
   std::vector<Proposal> decide(const LeaderView& view);
   std::map<NodeId, std::uint64_t> take_storage_probes() { return storage_.take_requests(); }
+  bool has_storage_probes() const { return storage_.has_requests(); }
   // Returns true if decide() would do nothing for a leader that holds a lease: the last call
   // proposed nothing, no report or entry has arrived since, and no deadline has passed.
   bool is_idle(Time now) const { return is_idle_ && now < next_look_; }

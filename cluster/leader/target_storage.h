@@ -46,6 +46,7 @@ class TargetStorage {
   void forget(const std::string& vm) { moves_.erase(vm); }
   // Returns the number to send to each node that has to probe the volume now.
   std::map<NodeId, std::uint64_t> take_requests() { return std::exchange(requests_.unsent, {}); }
+  bool has_requests() const { return !requests_.unsent.empty(); }
   // Other checks of the leader share the numbers of these requests.
   ProbeRequests& requests() { return requests_; }
 

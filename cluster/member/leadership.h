@@ -64,6 +64,7 @@ class Leadership {
   void decide(Time now, bool leased, raft::Output& out);
   // Returns the requests for probes that decide() has made since the last call.
   std::vector<pb::PeerMessage> take_storage_probes();
+  bool has_storage_probes() const { return coordinator_.has_storage_probes(); }
   // Proposes a client's request, at once or when the hosts of its VMs have acknowledged it.
   void take(Time now, const pb::Request& request, raft::Output& out);
   // The index of the command in the log; nothing if it was not taken.

@@ -160,7 +160,10 @@ void Member::Service::watch_quorum() {
   const bool has_votes =
       (now_ >= counts_votes_until_ && has_quorum(now_)) || quorum(now_).has_votes();
   quorum_gaps_.observe(has_votes, wall_time());
-  if (!leadership_.holds() || version_in_force(state()) < ApplyVersion::kWitnesses) return;
+  if (!quorum_gaps_.has_news() || !leadership_.holds() ||
+      version_in_force(state()) < ApplyVersion::kWitnesses) {
+    return;
+  }
   if (const auto loss = quorum_gaps_.take_loss(state(), wall_time())) {
     pb::Command command;
     *command.mutable_quorum_gap() = *loss;
@@ -425,7 +428,7 @@ void Member::Service::settle_log() {
     notice_leader();
     if (has_proofs()) send(leadership_.answers(now_, log_));
     if (!leaving_) leadership_.decide(now_, lease_.in_force(now_), log_);
-    send(leadership_.take_storage_probes());
+    if (leadership_.has_storage_probes()) send(leadership_.take_storage_probes());
     if (std::exchange(log_.wants_snapshot, false)) {
       const pb::LogStart position = raft_.position_of(replica_.applied());
       raft_.provide_snapshot(now_, snapshot_of(state(), position), log_);

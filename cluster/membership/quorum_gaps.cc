@@ -17,6 +17,12 @@ void QuorumGaps::observe(bool has_votes, std::int64_t now) {
 void QuorumGaps::missed(std::int64_t from, std::int64_t to) {
   gaps_[self_].set_from_ns(from);
   gaps_[self_].set_to_ns(to);
+  has_news_ = true;
+}
+
+void QuorumGaps::reported(NodeId node, const pb::QuorumGap& gap) {
+  gaps_[node] = gap;
+  has_news_ = true;
 }
 
 const pb::QuorumGap* QuorumGaps::recent(const ClusterState& state, std::int64_t now) const {
@@ -29,6 +35,7 @@ const pb::QuorumGap* QuorumGaps::recent(const ClusterState& state, std::int64_t 
 }
 
 std::optional<pb::QuorumGap> QuorumGaps::take_loss(const ClusterState& state, std::int64_t now) {
+  has_news_ = false;
   if (recent(state, now) == nullptr) return std::nullopt;
   pb::QuorumGap loss = gaps_.at(self_);
   // A witness runs no VMs and reports nothing, so it is taken to have been on the leader's side.

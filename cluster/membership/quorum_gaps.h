@@ -26,7 +26,8 @@ class QuorumGaps {
   const pb::QuorumGap* recent(const ClusterState& state, std::int64_t now) const;
 
   // ---- on the leader ----
-  void reported(NodeId node, const pb::QuorumGap& gap) { gaps_[node] = gap; }
+  void reported(NodeId node, const pb::QuorumGap& gap);
+  bool has_news() const { return has_news_; }
   // Returns a loss of quorum that the state lacks. It is returned only once.
   std::optional<pb::QuorumGap> take_loss(const ClusterState& state, std::int64_t now);
 
@@ -34,6 +35,7 @@ class QuorumGaps {
   NodeId self_;
   std::optional<std::int64_t> open_since_ = 0;
   std::map<NodeId, pb::QuorumGap> gaps_;
+  bool has_news_ = false;  // A gap has been noted since take_loss() last looked.
 };
 
 }  // namespace failsim
