@@ -15,6 +15,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     incident::ActionLog().add(*note);
     require(encode_note(incident::decode_note(encode_note(*note)).value()) == encode_note(*note));
   }
+  if (const auto program = incident::decode_program(text)) {
+    const std::string encoded = incident::encode_program(*program);
+    require(incident::encode_program(incident::decode_program(encoded).value()) == encoded);
+    for (const ProgramRun& run : program->runs) require(!run.outcome().empty());
+  }
   const Result<incident::Evidence> evidence = incident::decode_evidence(text);
   require(!evidence || incident::decode_evidence(encode_evidence(evidence.value())).ok());
   return 0;

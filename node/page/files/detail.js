@@ -11,29 +11,32 @@ import {TABLES, columnsOf} from './tabs.js';
 import {clockText, counted, numberText} from './wording.js';
 
 const NAMES_SHOWN = 8;
-const pane = byId('detail'), query = newQuery(changed);
+const pane = byId('detail'), query = newQuery(changed), programQuery = newQuery(changed);
 // No event announces what a guest program does, so the pane keeps asking while it shows one.
 let showsProgram = false;
 
-/** @param {import('./state.js').Row} program */
-function describeProgram(program) {
+/** @param {string} vm */
+function describeProgram(vm) {
+  const program = programQuery(`objects/vm/${encodeURIComponent(vm)}`, showsProgram ? String(Date.now()) : '').value?.program;
+  showsProgram = Boolean(program) && program.state !== 'ended';
+  if (!program) return [];
   const time = (/** @type {string} */ text) => clockText(Date.parse(text));
   const runs = /** @type {import('./state.js').Row[]} */ (program.runs).map((run) => small(`Started at ${time(run.start_time)}` +
       (run.ending === 'none' ? '.' : `, and ${run.outcome}${run.end_time ? ` at ${time(run.end_time)}` : ''}.`), 'li'));
-  return [h('h3', {}, 'Program'), factsOf(['name', 'address', 'state', 'starts', 'pauses'].map((name) => ({name})), program), h('ul', {}, ...runs)];
+  return [h('h3', {}, 'Program'), factsOf(['name', 'address', 'state', 'starts', 'pauses'].map((name) => ({name})), program), h('ul', {}, ...runs),
+    h('h3', {}, 'Details')];
 }
 
 /** @param {string} type @param {import('./listing.js').Entry} entry */
 function describeOne(type, {key, row}) {
   const isObject = type !== 'event' && type !== 'property';
-  const {value, error} = isObject ? query(`objects/${type}/${encodeURIComponent(key)}`, showsProgram ? String(Date.now()) : '') : {value: {}, error: ''};
-  showsProgram = Boolean(value?.program) && value.program.state !== 'ended';
+  const {value, error} = isObject ? query(`objects/${type}/${encodeURIComponent(key)}`) : {value: {}, error: ''};
   // The stream is newer than the answer, but has no data about guests.
   const all = {...value, ...row, guest: value?.guest};
   const properties = classOf(type)?.properties.filter(({name, is_constant}) => name !== 'name' && name !== 'program' && !is_constant) ?? [];
   const vm = type === 'group' && state.vms.get(key);
   return [problemListOf(type, key), ...actionsOf(type, [all]), error && !streamedRows(type) && h('p', {class: 'bad'}, error),
-    ...value?.program ? describeProgram(value.program) : [], ...value?.program ? [h('h3', {}, 'Virtual machine')] : [], factsOf(properties, all),
+    ...vm || type === 'vm' ? describeProgram(key) : [], factsOf(properties, all),
     ...vm ? [h('h3', {}, 'Virtual machine'), factsOf(columnsOf('vm').slice(1).filter(({name}) => name !== 'owner_node'), vm)] : []];
 }
 

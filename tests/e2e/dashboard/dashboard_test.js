@@ -103,6 +103,20 @@ const tests = {
     assert.deepEqual((await page.errors()).filter((error) => !error.includes('The node did not answer')), []);
   },
 
+  async TheDetailsOfAVmShowTheStartsAndExitsOfItsProgram(lab) {
+    await lab.up();
+    await lab.run('vm', 'create', 'db', ...SMALL);
+    await lab.run('guest', 'run', 'db', '--detach', '--', 'sleep', '1000');
+    const page = await pageOf(lab);
+    await page.press('#tabs button', 'VMs');
+    await page.click('#list td', 'db');
+    await page.see('#detail', 'Started at');
+    await lab.run('vm', 'reset', 'db');
+    await page.see('#detail', 'was killed because the guest booted again');
+    await lab.run('guest', 'stop', 'db');
+    await page.see('#detail', 'was stopped by an operator');
+  },
+
   async TheCardSuspendsResumesAndBreaksAMigration(lab) {
     await lab.up();
     await lab.json('vm', 'create', 'web', '--memory', '16MiB', '--owner', 'node-1', '--start');

@@ -213,6 +213,8 @@ void Keeper::follow_with_program(const std::optional<pb::GuestActivity>& guest,
     return ask_to_end(Ending::kShutdown, has_just_run ? kShortestShutdown : 0);
   }
   if (now < grace_until_) return set_paused(false);
+  const bool was_canceled = phase == pb::VmStanding::BOOTED && vm->boot_id() == boot_->boot_id();
+  if (was_canceled && asked_to_end_ == Ending::kShutdown) asked_to_end_ = Ending::kNone;
   const bool is_replaced = guest && !is_own_boot(*guest) && phase == pb::VmStanding::BOOTED &&
                            vm->boot_id() == guest->boot_id();
   if (asked_to_end_ == Ending::kStopped) return kill(Ending::kStopped);
