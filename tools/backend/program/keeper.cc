@@ -22,7 +22,7 @@
 namespace failsim::cli {
 namespace {
 
-using Ending = ProgramRun::Ending;
+using RunEnding = ProgramRun::Ending;
 
 // Nobody announces that a node's process was stopped, so the keeper looks this often.
 constexpr int kKeeperTickMs = 10;
@@ -63,7 +63,7 @@ class Keeper {
 
   // Returns why the keeper has ended. `settled` is called once, when the program has started or has
   // to wait.
-  Ending run(std::function<void()> settled);
+  RunEnding run(std::function<void()> settled);
   const ProgramFolder& folder() const { return folder_; }
   const ProgramStatus& status() const { return status_; }
 
@@ -75,9 +75,9 @@ class Keeper {
   void follow_with_program(const std::optional<pb::GuestActivity>& guest, const pb::VmStanding* vm);
   void start(const pb::GuestActivity& guest);
   void set_paused(bool is_paused);
-  void ask_to_end(Ending ending, Duration grace);
-  void kill(Ending ending);
-  void note_end(Ending ending, int exit_code);
+  void ask_to_end(RunEnding ending, Duration grace);
+  void kill(RunEnding ending);
+  void note_end(RunEnding ending, int exit_code);
   void report_failure(const pb::VmStanding& vm);
   bool is_own_boot(const pb::GuestActivity& guest) const {
     return boot_ && guest.boot_id() == boot_->boot_id() &&
@@ -103,13 +103,13 @@ class Keeper {
   Time paused_at_ = 0;
   // The program has been started in this boot, and is not started again in it.
   std::optional<pb::GuestActivity> boot_;
-  Ending asked_to_end_ = Ending::kNone;
+  RunEnding asked_to_end_ = RunEnding::kNone;
   Time grace_until_ = 0;  // After SIGTERM, the program runs until then, whatever its guest does.
   // The cluster has yet to hear that the program failed, or has yet to recover from that.
   enum class Alarm : std::uint8_t { kNone, kDue, kRaised } alarm_ = Alarm::kNone;
   Time next_alarm_ = 0;
   bool has_seen_vm_ = false;
-  std::optional<Ending> leaves_for_;
+  std::optional<RunEnding> leaves_for_;
 };
 
 Keeper::Keeper(Client& client, const GuestProgramOptions& options, bool is_detached)
@@ -128,7 +128,7 @@ Keeper::Keeper(Client& client, const GuestProgramOptions& options, bool is_detac
       "once, processes of the program can be left behind.");
 }
 
-Ending Keeper::run(std::function<void()> settled) {
+RunEnding Keeper::run(std::function<void()> settled) {
   signals_ = take_ending_signals();
   stop_syncing_files();
   folder_.announce_keeper();
@@ -141,7 +141,7 @@ Ending Keeper::run(std::function<void()> settled) {
     const Time now = node::true_boottime_now();
     if (now >= next_look) {
       next_look = now + kLookForNodes;
-      if (!feed_.follow_processes()) kill(*(leaves_for_ = Ending::kClusterStopped));
+      if (!feed_.follow_processes()) kill(*(leaves_for_ = RunEnding::kClusterStopped));
     }
     take_output();
     follow_guest();
@@ -166,9 +166,9 @@ void Keeper::wait_for_news() {
 void Keeper::take_signal() {
   signalfd_siginfo signal{};
   if (::read(signals_.get(), &signal, sizeof signal) <= 0) return;
-  if (leaves_for_) return kill(Ending::kStopped);
-  leaves_for_ = Ending::kStopped;
-  if (program_) ask_to_end(Ending::kStopped, kStopGrace);
+  if (leaves_for_) return kill(RunEnding::kStopped);
+  leaves_for_ = RunEnding::kStopped;
+  if (program_) ask_to_end(RunEnding::kStopped, kStopGrace);
 }
 
 void Keeper::take_output() {
@@ -177,8 +177,8 @@ void Keeper::take_output() {
   const std::optional<int> exit_code = program_->read(text);
   if (!text.empty()) folder_.append_to_log(text);
   if (!exit_code) return;
-  note_end(asked_to_end_ == Ending::kNone ? Ending::kExited : asked_to_end_, *exit_code);
-  if (!is_detached_ && !leaves_for_) leaves_for_ = Ending::kExited;
+  note_end(asked_to_end_ == RunEnding::kNone ? RunEnding::kExited : asked_to_end_, *exit_code);
+  if (!is_detached_ && !leaves_for_) leaves_for_ = RunEnding::kExited;
   if (status_.runs.back().has_failed()) alarm_ = Alarm::kDue;
 }
 
@@ -187,7 +187,7 @@ void Keeper::follow_guest() {
   const std::optional<pb::GuestActivity> guest = feed_.activity();
   const bool is_deleted = vm != nullptr && vm->phase() == pb::VmStanding::DELETED;
   if (is_deleted && (has_seen_vm_ || node::true_boottime_now() - began_ > kFirstReports))
-    return kill(*(leaves_for_ = Ending::kDeleted));
+    return kill(*(leaves_for_ = RunEnding::kDeleted));
   if (vm != nullptr && !is_deleted) {
     has_seen_vm_ = true;
     if (std::exchange(status_.vm, vm->name()) != vm->name()) folder_.write_status(status_);
@@ -206,22 +206,22 @@ void Keeper::follow_with_program(const std::optional<pb::GuestActivity>& guest,
                                  const pb::VmStanding* vm) {
   const Time now = node::true_boottime_now();
   const auto phase = vm == nullptr ? pb::VmStanding::WAITING : vm->phase();
-  if (phase == pb::VmStanding::SHUTTING_DOWN && asked_to_end_ == Ending::kNone &&
+  if (phase == pb::VmStanding::SHUTTING_DOWN && asked_to_end_ == RunEnding::kNone &&
       vm->boot_id() == boot_->boot_id()) {
     // The guest's last step can arrive before the news of the shutdown.
     const bool has_just_run = !pause_ || now - paused_at_ < kShortestShutdown;
-    return ask_to_end(Ending::kShutdown, has_just_run ? kShortestShutdown : 0);
+    return ask_to_end(RunEnding::kShutdown, has_just_run ? kShortestShutdown : 0);
   }
   if (now < grace_until_) return set_paused(false);
   const bool was_canceled = phase == pb::VmStanding::BOOTED && vm->boot_id() == boot_->boot_id();
-  if (was_canceled && asked_to_end_ == Ending::kShutdown) asked_to_end_ = Ending::kNone;
+  if (was_canceled && asked_to_end_ == RunEnding::kShutdown) asked_to_end_ = RunEnding::kNone;
   const bool is_replaced = guest && !is_own_boot(*guest) && phase == pb::VmStanding::BOOTED &&
                            vm->boot_id() == guest->boot_id();
-  if (asked_to_end_ == Ending::kStopped) return kill(Ending::kStopped);
+  if (asked_to_end_ == RunEnding::kStopped) return kill(RunEnding::kStopped);
   if (is_replaced || phase == pb::VmStanding::OFF) {
-    return kill(asked_to_end_ != Ending::kNone ? asked_to_end_
-                : is_replaced                  ? Ending::kReboot
-                                               : Ending::kTurnedOff);
+    return kill(asked_to_end_ != RunEnding::kNone ? asked_to_end_
+                : is_replaced                     ? RunEnding::kReboot
+                                                  : RunEnding::kTurnedOff);
   }
   set_paused(!guest || !is_own_boot(*guest));
 }
@@ -260,30 +260,30 @@ void Keeper::set_paused(bool is_paused) {
   folder_.write_status(status_);
 }
 
-void Keeper::ask_to_end(Ending ending, Duration grace) {
+void Keeper::ask_to_end(RunEnding ending, Duration grace) {
   asked_to_end_ = ending;
   grace_until_ = node::true_boottime_now() + grace;
   program_->terminate();
   if (grace != 0) set_paused(false);
 }
 
-void Keeper::kill(Ending ending) {
+void Keeper::kill(RunEnding ending) {
   if (!program_) return;
   const std::string rest = program_->kill();
   if (!rest.empty()) folder_.append_to_log(rest);
   note_end(ending, kExitKilled);
   if (leaves_for_) return;
   say(status_.name + " " + status_.runs.back().outcome() + "." +
-      (ending == Ending::kReboot ? "" : " It waits for the next boot."));
+      (ending == RunEnding::kReboot ? "" : " It waits for the next boot."));
 }
 
-void Keeper::note_end(Ending ending, int exit_code) {
+void Keeper::note_end(RunEnding ending, int exit_code) {
   program_.reset();
   pause_.reset();
-  asked_to_end_ = Ending::kNone;
+  asked_to_end_ = RunEnding::kNone;
   grace_until_ = 0;
   // A guest that goes on after a canceled shutdown gets its program back.
-  if (ending == Ending::kShutdown) boot_.reset();
+  if (ending == RunEnding::kShutdown) boot_.reset();
   status_.runs.back() = {status_.runs.back().start_ns, unix_now(), ending, exit_code};
   status_.state = ProgramStatus::State::kWaiting;
   folder_.write_status(status_);
@@ -351,10 +351,10 @@ int run_guest_program(Client& client, const GuestProgramOptions& options) {
   check_guest_program(client, options);
   Keeper keeper(client, options, false);
   const ProgramStatus& status = keeper.status();
-  const Ending ending = keeper.run([&] { say_how_it_began(status, options); });
-  if (ending == Ending::kDeleted)
+  const RunEnding ending = keeper.run([&] { say_how_it_began(status, options); });
+  if (ending == RunEnding::kDeleted)
     fail(Code::kNotFound, "VM '" + status.vm + "' was deleted, so its program has ended.", "");
-  if (ending == Ending::kClusterStopped) {
+  if (ending == RunEnding::kClusterStopped) {
     throw Failure{
         {Code::kNodeNotAvailable, "The cluster has stopped, so the program has ended.", ""},
         kExitNotReachable};

@@ -302,6 +302,7 @@ void GuestRunner::present(DeviceState state) {
   host_.restart_audit().guest_began(vm_, guest_->device().boot_id, host_);
   host_.progress_audit().postponed(vm_, write_interval());
   has_begun_ = false;
+  executed_to_ = host_.now();  // A migration may take the guest before it has executed.
   phase_ = Phase::kPresent;
   dirty_rate_changed();
   reach_want();

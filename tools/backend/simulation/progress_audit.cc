@@ -147,7 +147,11 @@ void ProgressAudit::follow_intent(const ClusterState& state, const pb::EventReco
                        (runner != nullptr && runner->guest() != nullptr);
   const bool obeys = is_change && listens &&
                      (!event.context().request_id().empty() || (!is_waiting && !is_starting(vm)));
-  if (!is_stopped && (is_at_rest || obeys))
+  // The state may be past an operator's stop already, but the next start shows that there was one.
+  const bool is_started =
+      is_change && !event.context().request_id().empty() &&
+      event_field(event, "to").named().value() == static_cast<int>(VmState::kTurningOn);
+  if (!is_stopped && (is_at_rest || obeys || is_started))
     writer.stops.push_back({std::min(time, writer.obeyed_at)});
 }
 
@@ -190,7 +194,7 @@ void ProgressAudit::sample() {
       continue;
     }
     check_problems(leader, *vm, writer);
-    const bool is_calm = !is_late && state_of(*vm) == VmState::kRunning && vm->job() == 0 &&
+    const bool is_calm = !is_late && state_of(*vm) == VmState::kRunning && !vm_busy(*vm) &&
                          can_report(vm->owner(), leader);
     if (!is_calm || writer.calm_since < leads_since_) writer.calm_since = kNever;
     if (is_calm) writer.calm_since = std::min(writer.calm_since, now);
