@@ -111,7 +111,7 @@ def test_a_program_that_keeps_forking_is_stopped_whole(cluster, service):
 
 def test_the_log_has_a_limit_and_outlives_the_cluster(cluster, service):
     db = cluster.guest("db", ["seq", 3_000_000])
-    until(lambda: db.status()["state"] == "waiting", "the program exited")
+    until(lambda: [run["ending"] for run in db.status()["runs"]] == ["exited"], "the program exited")
     cluster.failsim("down")
     assert 4 << 20 <= len(db.logs()) + 65536 <= (8 << 20) + 65536
     assert cluster.failsim("guest", "logs", "db", "--tail", 2)["output"] == "2999999\n3000000\n"

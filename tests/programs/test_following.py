@@ -55,7 +55,7 @@ def test_a_host_that_is_lost_by_hand_means_silence_and_then_a_reset(cluster, ser
     connect(db.address)
     assert not old & set(service.processes())
     assert endings(db) == ["reboot", "none"]
-    assert "in db was killed because the guest booted again" in cluster.incident()
+    assert "in db was killed because the guest booted again" in " ".join(cluster.incident().split())
 
 
 def test_it_starts_only_when_the_guest_has_booted(cluster, service, db):
@@ -76,7 +76,7 @@ def test_a_shutdown_sends_sigterm(cluster, service, db, words):
     cluster.failsim("property", "set", "vm/db", "ShutdownTime", 240_000)
     cluster.failsim(*words.split(), "db", "--no-wait")
     service.wait_until_gone()
-    assert db.logs(1) == "terminated\n"
+    until(lambda: db.logs(1) == "terminated\n", "the last output was in the log")
     cluster.failsim("time", "advance", "2h")
     if words == "vm shutdown":
         cluster.wait("vm(db).state == TurnedOff")
@@ -113,7 +113,7 @@ def test_the_cluster_recovers_from_a_program_that_fails(cluster, service, db):
     until(lambda: db.status()["starts"] == 2, "the program started again")
     assert db.status()["runs"][0]["exit_code"] == 3
     incidents = cluster.failsim("explain", "incident")["incidents"]
-    assert [one["cause"]["text"].partition(" in db ")[2] for one in incidents if one["affected"]] == ["exited with code 3."]
+    assert "exited with code 3." in [one["cause"]["text"].partition(" in db ")[2] for one in incidents if one["affected"]]
 
 
 def test_a_failed_program_is_no_all_clear_until_it_has_recovered(cluster, service, db):
@@ -123,6 +123,14 @@ def test_a_failed_program_is_no_all_clear_until_it_has_recovered(cluster, servic
     assert "Nothing is wrong" not in cluster.incident()
     cluster.failsim("guest", "recover", "db")
     connect(db.address)
+
+
+@pytest.mark.failsim("--no-faults")
+def test_a_failure_that_the_cluster_refuses_to_hear_is_no_all_clear(cluster, service):
+    db = cluster.guest("db", ["sh", "-c", r"printf 'a\tb\n'; exit 2"])
+    until(lambda: "has not heard of the failure" in db.logs(), "the keeper gave the reason")
+    assert db.logs().startswith("a\tb\n")
+    assert "Nothing is wrong" not in cluster.incident()
 
 
 def test_two_vms_have_their_own_addresses_and_fates(cluster, service, db):

@@ -54,14 +54,14 @@ class Service:
 
 
 def connect(address):
+    """Returns a connection that has had a reply. A service that is being killed may still accept one."""
     def attempt():
         try:
-            return socket.create_connection((address, PORT), PATIENCE)
-        except ConnectionRefusedError:
+            connection = socket.create_connection((address, PORT), PATIENCE)
+        except (ConnectionRefusedError, ConnectionResetError):
             return None
-    connection = until(attempt, "the service listened")
-    assert echoes(connection)
-    return connection
+        return echoes(connection) and connection
+    return until(attempt, "the service replied")
 
 
 def echoes(connection):

@@ -227,6 +227,13 @@ void Keeper::follow_with_program(const std::optional<pb::GuestActivity>& guest,
 }
 
 void Keeper::start(const pb::GuestActivity& guest) {
+  boot_ = guest;
+  alarm_ = Alarm::kNone;
+  if (status_.runs.size() == ProgramStatus::kRunsKept) status_.runs.erase(status_.runs.begin());
+  status_.runs.push_back({unix_now()});
+  status_.state = ProgramStatus::State::kRunning;
+  if (status_.starts++ != 0) say(status_.name + " starts again.");
+  folder_.write_status(status_);
   std::vector<std::string> command = options_.command;
   for (std::string& word : command) boost::replace_all(word, "{address}", status_.address);
   program_.emplace(
@@ -236,13 +243,6 @@ void Keeper::start(const pb::GuestActivity& guest) {
                .shares_output = !is_detached_,
                .has_namespaces = has_namespaces_,
                .held = lock_.get()});
-  boot_ = guest;
-  alarm_ = Alarm::kNone;
-  if (status_.runs.size() == ProgramStatus::kRunsKept) status_.runs.erase(status_.runs.begin());
-  status_.runs.push_back({unix_now()});
-  status_.state = ProgramStatus::State::kRunning;
-  if (status_.starts++ != 0) say(status_.name + " starts again.");
-  folder_.write_status(status_);
 }
 
 void Keeper::set_paused(bool is_paused) {

@@ -67,7 +67,8 @@ int print_guest_logs(Context& context, const Arguments& arguments) {
   }
   const std::string text = last_lines_of(folder.log(), lines);
   if (context.json()) {
-    context.output().data(json::object{{"vm", folder.vm()}, {"output", as_lines(text)}});
+    context.output().data(
+        json::object{{"vm", folder.vm()}, {"output", characters_in(text) ? text : as_lines(text)}});
   } else {
     std::cout << text << std::flush;
   }
