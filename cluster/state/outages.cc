@@ -88,7 +88,7 @@ void correct_cause(pb::Outage& outage, const pb::Outage& unended) {
 // A guest stopped for good within one interval after its last write. Returns true if the guest was
 // still writing when the outage ended, so that its measured pauses take the outage's place. A guest
 // is of no use while it shuts down, which takes `shutdown`.
-bool correct_by_last_write(const ClusterState& state, pb::Outage& outage,
+bool correct_by_last_write(const ClusterState& state, const pb::Vm& vm, pb::Outage& outage,
                            const pb::GuestPauses& journal, Duration shutdown) {
   const std::int64_t last_write = journal.last_write_ns();
   if (last_write >= outage.end_ns()) return outage.is_estimate() && !outage.restarted();
@@ -98,7 +98,11 @@ bool correct_by_last_write(const ClusterState& state, pb::Outage& outage,
     outage.set_start_ns(std::max(last_write, std::min(outage.not_before_ns(), outage.start_ns())));
   if (outage.start_ns() < last_write - shutdown - kOrderDelay)
     outage.set_start_ns(last_write - shutdown);
-  outage.set_is_estimate(outage.spans_other_guest());
+  // A guest that has migrated away from a node which was out of reach ran on after its last write.
+  const bool has_migrated = outage.cause() == pb::Outage::HOST_LOST && !outage.restarted() &&
+                            vm.origin() == pb::ORIGIN_IMAGE &&
+                            vm.boot_id() == outage.guest().boot_id();
+  outage.set_is_estimate(outage.spans_other_guest() || has_migrated);
   outage.set_is_measured(true);
   return false;
 }
@@ -234,7 +238,7 @@ class Correction {
                            (!outage.is_measured() && outage.cause() != pb::Outage::LIVE_MIGRATION));
     bool is_replaced = false;
     if (was_lost && measured_.last_write_ns() != 0 && unended == nullptr) {
-      is_replaced = correct_by_last_write(state_, outage, measured_, shutdown_in(outage));
+      is_replaced = correct_by_last_write(state_, vm_, outage, measured_, shutdown_in(outage));
     } else if (outage.is_estimate()) {
       is_replaced = correct_estimate(outage, measured_);
     } else if (!is_exact_) {

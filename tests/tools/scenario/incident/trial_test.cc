@@ -63,12 +63,16 @@ class Comparison {
         check_gap(vm, gap, kTolerance);
         if (gap.to == account.now_ns && account.is_all_clear) objections_ += "A false all-clear.\n";
       }
-      // The guest was still within its rhythm for up to one quantum at each end. A wait below
-      // the threshold may follow a pause.
+      // The guest may execute for up to one quantum without a write: at each end, and between two
+      // outages. A wait below the threshold may follow a pause.
       for (const Gap& wait : run_.waits.at(vm)) {
+        const Duration outages = std::ranges::count_if(reported_[vm], [&wait](const Gap& one) {
+          return one.from < wait.to && wait.from < one.to;
+        });
         if (wait.to - wait.from > kWaitThreshold + run_.quantum + kTolerance)
           check_gap(vm, wait,
-                    2 * run_.quantum + kTolerance + (run_.delays_storage ? kWaitThreshold : 0));
+                    std::max<Duration>(outages + 1, 2) * run_.quantum + kTolerance +
+                        (run_.delays_storage ? kWaitThreshold : 0));
       }
     }
     ++tally_.runs;
