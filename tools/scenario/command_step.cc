@@ -107,6 +107,8 @@ constexpr char kStartFromFile[] =
     "Write a second scenario, which can start from a cluster file with the key import.";
 constexpr char kOwnsClock[] = "the scenario controls the clock";
 constexpr char kUsePause[] = "Let time pass with pause: DURATION";
+constexpr char kHasNoPrograms[] = "a scenario runs no programs in its VMs";
+constexpr char kUsePytest[] = "Test your program with cluster.guest in pytest.";
 constexpr RefusedCommand kRefusedCommands[] = {
     {"reset", kRewinds, kStartFromFile},
     {"restore", kRewinds, kStartFromFile},
@@ -114,6 +116,10 @@ constexpr RefusedCommand kRefusedCommands[] = {
     {"snapshot", kUsesSavedCluster, kStartFromFile},
     {"upgrade", "all nodes of a scenario already run this release",
      "Rehearse a rolling restart with node stop and node start."},
+    {"guest run", kHasNoPrograms, kUsePytest},
+    {"guest address", kHasNoPrograms, kUsePytest},
+    {"guest logs", kHasNoPrograms, kUsePytest},
+    {"guest stop", kHasNoPrograms, kUsePytest},
     {"time pause", kOwnsClock, kUsePause},
     {"time resume", kOwnsClock, kUsePause},
     {"task wait", "a scenario waits only for conditions",
