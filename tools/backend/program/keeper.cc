@@ -88,14 +88,12 @@ class Keeper {
   }
 
   const GuestProgramOptions& options_;
-  const bool is_detached_;
   const ProgramFolder folder_;
   Client client_;
   VmFeed feed_;
   const FileDescriptor lock_;
-  const bool has_namespaces_ = can_create_namespaces();
-  const Time began_ = node::true_boottime_now();
   FileDescriptor signals_;
+  const Time began_ = node::true_boottime_now();
   ProgramStatus status_;
 
   std::optional<GuardedProgram> program_;
@@ -103,25 +101,27 @@ class Keeper {
   Time paused_at_ = 0;
   // The program has been started in this boot, and is not started again in it.
   std::optional<pb::GuestActivity> boot_;
-  RunEnding asked_to_end_ = RunEnding::kNone;
   Time grace_until_ = 0;  // After SIGTERM, the program runs until then, whatever its guest does.
+  Time next_alarm_ = 0;
   // The cluster has yet to hear that the program failed, or has yet to recover from that.
   enum class Alarm : std::uint8_t { kNone, kDue, kRaised } alarm_ = Alarm::kNone;
-  Time next_alarm_ = 0;
   bool has_seen_vm_ = false;
+  RunEnding asked_to_end_ = RunEnding::kNone;
   std::optional<RunEnding> leaves_for_;
+  const bool is_detached_;
+  const bool has_namespaces_ = can_create_namespaces();
 };
 
 Keeper::Keeper(Client& client, const GuestProgramOptions& options, bool is_detached)
     : options_(options),
-      is_detached_(is_detached),
       folder_(ProgramFolder::of_vm(client, options.vm)),
       client_(client.directory(), client.description(), kReportFailureLimit),
       feed_(client.directory(), client.description(), folder_.vm_id()),
       lock_(folder_.claim()),
       status_{folder_.vm_id(), folder_.vm(),
               as_one_line(fs::path(options.command.front()).filename().string()),
-              folder_.address(client)} {
+              folder_.address(client)},
+      is_detached_(is_detached) {
   if (has_namespaces_) return;
   options.say(
       "This machine forbids user namespaces. If all processes of `failsim guest run` are killed at "
