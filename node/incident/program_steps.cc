@@ -70,7 +70,7 @@ void Inquiry::add_program_steps(const ProgramStatus& program) {
         run.has_failed() ? &failure_of_program(program, run, *vm) : nullptr,
         run.ending == kReboot || run.ending == kShutdown || run.ending == kTurnedOff);
   }
-  // The cluster may not have heard of the failure, as under `up --no-faults`.
+  // The cluster may have refused the report of the failure, as under `up --no-faults`.
   if (program.runs.back().has_failed() && program.state == ProgramStatus::State::kWaiting)
     failure_of_program(program, program.runs.back(), *vm).is_unresolved = true;
 }

@@ -126,9 +126,9 @@ def test_a_failed_program_is_no_all_clear_until_it_has_recovered(cluster, servic
 
 
 @pytest.mark.failsim("--no-faults")
-def test_a_failure_that_the_cluster_refuses_to_hear_is_no_all_clear(cluster, service):
+def test_a_failure_that_the_cluster_refuses_to_record_is_no_all_clear(cluster, service):
     db = cluster.guest("db", ["sh", "-c", r"printf 'a\tb\n'; exit 2"])
-    until(lambda: "has not heard of the failure" in db.logs(), "the keeper gave the reason")
+    until(lambda: "could not be reported" in db.logs(), "the keeper gave the reason")
     assert db.logs().startswith("a\tb\n")
     assert "Nothing is wrong" not in cluster.incident()
 

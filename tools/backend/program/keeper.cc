@@ -30,7 +30,7 @@ constexpr Duration kLookForNodes = 50 * kMillisecond;
 // A guest may shut down in no time, but its program should get to see the signal.
 constexpr Duration kShortestShutdown = 100 * kMillisecond;
 constexpr Duration kStopGrace = 5 * kSecond;
-// By then every node that can has reported, also one that had not heard of the VM at first.
+// By then every node that can has reported, also one whose log lacked the VM at first.
 constexpr Duration kFirstReports = kSecond;
 constexpr Duration kReportFailureEvery = 200 * kMillisecond;
 constexpr std::chrono::milliseconds kReportFailureLimit{500};
@@ -103,7 +103,7 @@ class Keeper {
   std::optional<pb::GuestActivity> boot_;
   Time grace_until_ = 0;  // After SIGTERM, the program runs until then, whatever its guest does.
   Time next_alarm_ = 0;
-  // The cluster has yet to hear that the program failed, or has yet to recover from that.
+  // The failure of the program has yet to be reported, or the cluster has yet to recover from it.
   enum class Alarm : std::uint8_t { kNone, kDue, kRaised } alarm_ = Alarm::kNone;
   bool has_seen_vm_ = false;
   RunEnding asked_to_end_ = RunEnding::kNone;
@@ -300,7 +300,7 @@ void Keeper::report_failure(const pb::VmStanding& vm) {
     client_.write(call_of(request));
   } catch (const Failure& failure) {
     if (next_alarm_ == 0) {
-      folder_.append_to_log("failsim: The cluster has not heard of the failure yet. " +
+      folder_.append_to_log("failsim: The failure could not be reported to the cluster yet. " +
                             failure.error.message + "\n");
     }
   }
