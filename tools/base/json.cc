@@ -8,61 +8,55 @@
 #include "tools/base/readable.h"
 
 namespace failsim::cli {
-namespace {
 
-const json::value* find(const json::object& object, std::string_view key) {
-  return object.if_contains(json::string_view(key.data(), key.size()));
+const json::value& field_in(const json::object& object, JsonKey key) {
+  static const json::value kNull;
+  if (const json::value* value = object.if_contains(key.name)) return *value;
+  return kNull;
 }
 
-}  // namespace
-
-std::string text_in(const json::object& object, std::string_view key) {
-  const json::value* value = find(object, key);
-  if (value == nullptr || !value->is_string()) return "";
-  return std::string(value->get_string().data(), value->get_string().size());
+std::string text_in(const json::object& object, JsonKey key) {
+  const json::string* text = field_in(object, key).if_string();
+  return text == nullptr ? "" : std::string(*text);
 }
 
-std::uint64_t number_in(const json::object& object, std::string_view key) {
-  const json::value* value = find(object, key);
-  if (value == nullptr) return 0;
-  if (value->is_uint64()) return value->get_uint64();
-  if (value->is_int64()) return static_cast<std::uint64_t>(value->get_int64());
-  if (value->is_double()) return static_cast<std::uint64_t>(value->get_double());
+std::uint64_t number_in(const json::object& object, JsonKey key) {
+  const json::value& value = field_in(object, key);
+  if (value.is_uint64()) return value.get_uint64();
+  if (value.is_int64()) return static_cast<std::uint64_t>(value.get_int64());
+  if (value.is_double()) return static_cast<std::uint64_t>(value.get_double());
   std::uint64_t number = 0;
-  if (value->is_string()) {
-    const json::string& text = value->get_string();
-    std::from_chars(text.data(), text.data() + text.size(), number);
+  if (const json::string* text = value.if_string()) {
+    std::from_chars(text->data(), text->data() + text->size(), number);
   }
   return number;
 }
 
-bool flag_in(const json::object& object, std::string_view key) {
-  const json::value* value = find(object, key);
-  return value != nullptr && value->is_bool() && value->get_bool();
+bool flag_in(const json::object& object, JsonKey key) {
+  return field_in(object, key) == true;
 }
 
-bool is_null_in(const json::object& object, std::string_view key) {
-  const json::value* value = find(object, key);
-  return value == nullptr || value->is_null();
+bool is_null_in(const json::object& object, JsonKey key) {
+  return field_in(object, key).is_null();
 }
 
-const json::object& object_in(const json::object& object, std::string_view key) {
+const json::object& object_in(const json::object& object, JsonKey key) {
   static const json::object kEmpty;
-  const json::value* value = find(object, key);
-  return value != nullptr && value->is_object() ? value->get_object() : kEmpty;
+  const json::value& value = field_in(object, key);
+  return value.is_object() ? value.get_object() : kEmpty;
 }
 
-const json::array& array_in(const json::object& object, std::string_view key) {
+const json::array& array_in(const json::object& object, JsonKey key) {
   static const json::array kEmpty;
-  const json::value* value = find(object, key);
-  return value != nullptr && value->is_array() ? value->get_array() : kEmpty;
+  const json::value& value = field_in(object, key);
+  return value.is_array() ? value.get_array() : kEmpty;
 }
 
-std::uint64_t enum_value_in(const json::object& object, std::string_view key) {
+std::uint64_t enum_value_in(const json::object& object, JsonKey key) {
   return number_in(object_in(object, key), "value");
 }
 
-std::string enum_name_in(const json::object& object, std::string_view key) {
+std::string enum_name_in(const json::object& object, JsonKey key) {
   return text_in(object_in(object, key), "name");
 }
 
@@ -110,9 +104,8 @@ std::string plain(const json::value& value) {
   return value.is_array() ? joined(value.get_array()) : json::serialize(value);
 }
 
-std::string plain_in(const json::object& object, std::string_view key) {
-  const json::value* value = find(object, key);
-  return value == nullptr ? "-" : plain(*value);
+std::string plain_in(const json::object& object, JsonKey key) {
+  return plain(field_in(object, key));
 }
 
 }  // namespace failsim::cli

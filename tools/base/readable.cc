@@ -98,9 +98,8 @@ std::string readable(std::string_view key, const json::value& value) {
   return text.empty() ? "-" : text;
 }
 
-std::string readable_in(const json::object& object, std::string_view key) {
-  const json::value* value = object.if_contains(json::string_view(key.data(), key.size()));
-  return value == nullptr ? "-" : readable(key, *value);
+std::string readable_in(const json::object& object, JsonKey key) {
+  return readable(key.name, field_in(object, key));
 }
 
 std::string first_names(const std::vector<std::string>& names, std::size_t most) {

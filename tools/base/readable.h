@@ -22,7 +22,7 @@ bool is_enumeration(const json::value& value);
 
 // Returns the value with its unit. A flag is "yes" or "no", and a missing or empty value is "-".
 std::string readable(std::string_view key, const json::value& value);
-std::string readable_in(const json::object& object, std::string_view key);
+std::string readable_in(const json::object& object, JsonKey key);
 
 // Returns "a, b, c", or "a, b and 7 more" if there are more than `most` names.
 std::string first_names(const std::vector<std::string>& names, std::size_t most);
