@@ -32,6 +32,29 @@ def test_a_fault_lasts_for_its_block_unless_it_has_a_duration(cluster: Cluster) 
     assert active_faults(cluster) == set()
 
 
+def test_healing_does_nothing_after_the_cluster_has_stopped(cluster: Cluster) -> None:
+    with cluster.fault("kill node-1") as ended:
+        cluster.failsim("down")
+    cluster.start()
+    other = cluster.fault("kill node-2")
+    ended.heal()
+    assert active_faults(cluster) == {other.id}
+
+
+@pytest.mark.failsim(on="virtual")
+def test_a_command_returns_a_list_of_lines_or_its_text_or_nothing(cluster: Cluster) -> None:
+    created = cluster.failsim("vm", "create", "events", "db", "--memory", "16MiB", "--start")
+    assert [task["object"] for task in created] == ["vm/events", "vm/db"]
+    assert cluster.failsim("vm", "show", "events")["name"] == "events"
+    for kind, count in ("vm-deleted", 0), ("vm-created", 2):
+        assert [event["kind"] for event in cluster.failsim("events", "--kind", kind)] == [kind] * count
+    assert len(cluster.failsim("-y", "--time-limit", "1m", "events", "--tail", 1, "--select", "kind,object")) == 1
+    assert [line["node"] for line in cluster.failsim("logs", "node-2", "--tail", 1)] == ["node-2"]
+    cluster.failsim("migrate", "db", "--no-wait")
+    assert cluster.failsim("migrate", "watch", "db")[-1]["result"]["name"] == "Success"
+    assert "--tail" in cluster.failsim("help", "events")
+
+
 def test_a_wait_reports_the_value_that_it_found(cluster: Cluster) -> None:
     with pytest.raises(TimeoutError, match=r"within 50 ms: node\(node-1\).state is Up"):
         cluster.wait("node(node-1).state == Down", timeout=0.05)

@@ -4,6 +4,7 @@ from __future__ import annotations
 import json
 import math
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -23,6 +24,8 @@ ERROR_NOT_FOUND = 1168
 ERROR_TIMEOUT = 1460
 LONGEST_FAULT = "24h"
 INCIDENT_SECONDS = 60
+# Matches the commands that print one JSON object per line. Global options may precede the command.
+PRINTS_LINES = re.compile(r"((-y|--yes|--\S+=\S*|(?!--yes)--[^ =]+ \S+) )*(events|logs|migrate watch)( |$)")
 
 
 class Cluster:
@@ -77,9 +80,20 @@ class Cluster:
         return str(self.ready["token"])
 
     def failsim(self, *words: Word) -> Any:
-        """Runs a command on this cluster and returns its JSON. Raises CommandError if the command fails."""
+        """Runs a command on this cluster and returns its JSON. Raises CommandError if the command fails.
+
+        The result is a list if the command prints one object per line, and None if the command prints nothing.
+        """
         __tracebackhide__ = True  # pytest then shows a failure at the caller's line.
-        return json.loads(self._run("--output", "json", *words))
+        output = self._run("--output", "json", *words)
+        if not PRINTS_LINES.match(" ".join(str(word).replace(" ", "_") for word in words)):
+            try:
+                return json.loads(output)
+            except ValueError:
+                # Help is text. A command that names several objects prints one line for each.
+                if not output.startswith(b"{"):
+                    return output.decode(errors="replace") or None
+        return [json.loads(line) for line in output.splitlines()]
 
     def ask(self, path: str, body: object = None, *, method: str | None = None) -> Any:
         """Sends a GET, or with a body a POST, and returns the JSON or text. Raises ApiError if it is rejected."""
@@ -132,6 +146,13 @@ class Cluster:
         """Returns the account of what has happened and why, even if the cluster has no quorum or has stopped."""
         return self._run("explain", "incident", timeout=INCIDENT_SECONDS).decode(errors="replace").rstrip()
 
+    def _supervisor(self) -> object:
+        """Identifies the process of the last `up`. Returns None after `down`."""
+        try:
+            return json.loads((self.directory / "processes.json").read_bytes())["supervisor"]
+        except FileNotFoundError:
+            return None
+
     def _url_for(self, path: str, body: object) -> str:
         if not path.startswith("/"):
             raise ValueError(f"The path {path!r} must begin with a slash, as in /v1/vms.")
@@ -158,6 +179,7 @@ class Fault:
 
     def __init__(self, cluster: Cluster, fault_id: int) -> None:
         self._cluster = cluster
+        self._supervisor = cluster._supervisor()
         self.id = fault_id
 
     def __enter__(self) -> Fault:
@@ -168,6 +190,9 @@ class Fault:
 
     def heal(self) -> None:
         """Heals only this fault, unless it has already ended. It does not wait for the cluster to recover."""
+        # `down` ends every fault. After the next `up`, the ID may be that of another fault.
+        if self._cluster._supervisor() != self._supervisor:
+            return
         try:
             self._cluster.ask(f"/v1/faults/{self.id}", method="DELETE")
         except ApiError as error:
