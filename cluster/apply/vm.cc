@@ -302,7 +302,14 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
                                          : volume_called(state, request.volume()));
   if (!state.has(ObjectKind::kVolume, volume_of(vm)))
     return change.refuse(no_such_volume(request.volume()));
-  if (state.vm_of_guest(vm.name()) != nullptr) {
+  if (const std::string& guest = request.guest_name(); !guest.empty() && guest != vm.name()) {
+    if (const pb::Vm* other = state.vm_of_guest(guest)) {
+      return change.refuse({Code::kAlreadyExists,
+                            "The files of VM '" + other->name() + "' are called '" + guest + "'.",
+                            "Choose another name for the files of VM '" + vm.name() + "'."});
+    }
+    vm.set_guest_name(guest);
+  } else if (state.vm_of_guest(vm.name()) != nullptr) {
     // In a seeded cluster, the VM that had this name before its rename has the same GUID.
     if (change.version() >= ApplyVersion::kConditionalWrites)
       vm.set_vm_id(

@@ -131,7 +131,7 @@ void Checker::tell(const history::Fact& fact) {
 void Checker::begins_with(NodeId node, const ClusterState& state) {
   have_votes_changed_ = true;
   for (const auto& [number, event] : state.events()) {
-    tell(history::EventApplied{node, first_names_.of(event.shared())});
+    tell(history::EventApplied{node, first_names_.of(event.shared(), state)});
     events_.push_back(*event);
   }
   for (const auto& [name, vm] : state.vms()) handover_feed_.created(guest_name_of(*vm), state);
@@ -365,7 +365,7 @@ void Checker::look_at_events(const Member& member, const Effects& effects) {
     const auto event = row_in(member.state().events(), number);
     if (event == nullptr) continue;  // trimmed in the same step
     const std::uint64_t last = events_.empty() ? 0 : events_.back().number();
-    const history::RowPtr<pb::EventRecord> followed = first_names_.of(event);
+    const history::RowPtr<pb::EventRecord> followed = first_names_.of(event, member.state());
     tell(history::EventApplied{member.self(), followed});
     if (number <= last) continue;
     events_.push_back(*event);

@@ -19,7 +19,7 @@ namespace failsim::history {
 class FirstNames {
  public:
   // Every event must be passed in for the first time in the order of the event numbers.
-  RowPtr<pb::EventRecord> of(RowPtr<pb::EventRecord> event);
+  RowPtr<pb::EventRecord> of(RowPtr<pb::EventRecord> event, const ClusterState& state);
   // Translates a name as of the newest event.
   const std::string& of(const std::string& name) const;
 
@@ -27,7 +27,8 @@ class FirstNames {
   static RowPtr<pb::Task> of(RowPtr<pb::Task> task, const ClusterState& state);
 
  private:
-  void note_arrival(const pb::EventRecord& event, const std::string& name);
+  void note_arrival(const pb::EventRecord& event, const std::string& name,
+                    const ClusterState& state);
 
   std::uint64_t last_event_ = 0;
   std::map<std::string, std::string> first_names_;               // by current name

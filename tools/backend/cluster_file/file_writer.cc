@@ -44,7 +44,6 @@ class FileWriter {
   Fields configuration() const;
   Fields volumes() const;
   Fields disks() const;
-  std::string path_after_import(const std::string& path) const;
   Fields core_groups() const;
   std::string group(const pb::Vm& row) const;
   Fields resources(const pb::Vm& row) const;
@@ -162,8 +161,7 @@ Fields FileWriter::disks() const {
     for (auto one = chain.rbegin(); one != chain.rend(); ++one) {
       const pb::Disk& disk = **one;
       Fields fields;
-      if (!disk.parent().empty())
-        fields.push_back("parent: " + scalar(path_after_import(disk.parent())));
+      if (!disk.parent().empty()) fields.push_back("parent: " + scalar(disk.parent()));
       const auto parent = disk.parent().empty() ? std::nullopt : find_disk(state_, disk.parent());
       if (!parent || parent->disk.size_bytes() != disk.size_bytes())
         fields.push_back("size: " + exact_size(disk.size_bytes()));
@@ -173,15 +171,6 @@ Fields FileWriter::disks() const {
     }
   }
   return lines;
-}
-
-// The own disk of a renamed VM has the former name, but an import names it after the VM.
-std::string FileWriter::path_after_import(const std::string& path) const {
-  const auto file = find_disk(state_, path);
-  if (!file || file->owner == nullptr) return path;
-  pb::Vm vm = *file->owner;
-  vm.clear_guest_name();
-  return own_disk_path(vm);
 }
 
 // A core group is left out unless a client has configured it.
@@ -219,6 +208,7 @@ void add_vm(const ClusterState& state, const pb::Vm& vm, Fields& fields) {
     fields.push_back(option.substr(2) + ": " + value);
   }
   if (volume_of(vm) != first_volume(state)) fields.push_back("volume: " + scalar(volume_of(vm)));
+  if (!vm.guest_name().empty()) fields.push_back("file-name: " + scalar(vm.guest_name()));
   if (vm.is_unclustered()) fields.emplace_back("clustered: false");
   if (!vm.config().modelled()) fields.emplace_back("modelled: false");
   if (state_of(vm) == VmState::kPaused) fields.emplace_back("state: paused");

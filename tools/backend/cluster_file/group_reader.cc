@@ -7,10 +7,23 @@
 #include "cluster/property/value_words.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/core_groups.h"
+#include "cluster/state/object_name.h"
 #include "cluster/vm/lifecycle.h"
 #include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
+namespace {
+
+// Accepts the name of a VM, or a name from spare_guest_name().
+Result<std::string> file_name_called(const std::string& text) {
+  const std::size_t comma = text.find(',');
+  std::optional<Error> error = vm_name_refused(text.substr(0, comma));
+  if (!error && comma != std::string::npos) error = vm_name_refused(text.substr(comma + 1));
+  if (error) return *error;
+  return text;
+}
+
+}  // namespace
 
 void GroupReader::set_witness(pb::Witness kind) {
   witness_resource_ = kind == pb::WITNESS_DISK    ? kWitnessDisk
@@ -86,7 +99,9 @@ void GroupReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
   const bool is_clustered = builder_.parsed(fields.take("clustered"), truth_called).value_or(true);
   const std::string_view state =
       builder_.parsed(fields.take("state"), vm_state_called).value_or("running");
-  hardware_.read(entry, fields, volume);
+  const std::string guest =
+      builder_.parsed(fields.take("file-name"), file_name_called).value_or("");
+  hardware_.read(entry, fields, volume, guest);
   Result<pb::Request> made = request::request_of(form, typed, {});
   if (!made) return problems_.add(entry.position, made.error().message, made.error().next);
   pb::Request& create =
@@ -95,6 +110,7 @@ void GroupReader::read_vm(const Entry& entry, Entries& fields, NodeId owner) {
   create.mutable_create_vm()->mutable_config()->set_modelled(is_modelled);
   create.mutable_create_vm()->set_owner(owner);
   create.mutable_create_vm()->set_volume(volume);
+  create.mutable_create_vm()->set_guest_name(guest);
   create.mutable_create_vm()->set_unclustered(!is_clustered);
   create.mutable_create_vm()->set_start(state != "off");
   read_vm_state(entry, fields, state, create.create_vm().config().memory_bytes());

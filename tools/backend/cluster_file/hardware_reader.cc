@@ -28,7 +28,8 @@ void HardwareReader::declare_disk(const std::string& path) {
 
 // The keys become one write of the property Hardware. Unlike the requests for single devices, that
 // works while the VM runs, and does not search the other VMs.
-void HardwareReader::read(const Entry& vm, Entries& fields, const std::string& volume) {
+void HardwareReader::read(const Entry& vm, Entries& fields, const std::string& volume,
+                          const std::string& guest) {
   read_adapters(fields, vm.key);
   const Entry* disks = fields.take("disks");
   const Entry* images = fields.take("images");
@@ -44,6 +45,7 @@ void HardwareReader::read(const Entry& vm, Entries& fields, const std::string& v
   pb::VmSettings& settings = *hardware.mutable_settings();
   pb::Vm row;
   row.set_name(vm.key);
+  row.set_guest_name(guest);
   row.set_volume(volume.empty() ? first_volume_ : volume);
   if (disks != nullptr) read_drives(*disks, false, row, settings);
   if (images != nullptr) read_drives(*images, true, row, settings);

@@ -21,7 +21,7 @@ class HardwareReader {
   void declare_volume(const std::string& name);
   void declare_disk(const std::string& path);
   // Takes the keys of hardware from `fields`. `volume` is that of the VM, or empty for the first.
-  void read(const Entry& vm, Entries& fields, const std::string& volume);
+  void read(const Entry& vm, Entries& fields, const std::string& volume, const std::string& guest);
 
  private:
   void read_drives(const Entry& entry, bool are_images, const pb::Vm& vm, pb::VmSettings& settings);

@@ -3,6 +3,8 @@
 
 #include "cluster/hardware/hardware.h"
 #include "cluster/request/typed.h"
+#include "cluster/state/disks.h"
+#include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "tests/tools/analysis/whatif/read_cluster.h"
 #include "tools/backend/cluster_file/dry_run.h"
@@ -54,6 +56,43 @@ TEST_F(ExportAtLimits, KeepsVolumesAndDisks) {
   const ClusterState copy = imported();
   EXPECT_EQ(copy.volumes().size(), kVolumesMax);
   EXPECT_EQ(copy.disks().size(), 2U);
+}
+
+// The VMs web and db exchange their names, and a new VM takes the name that mail had.
+TEST_F(ExportAtLimits, KeepsThePathsOfRenamedVms) {
+  for (const char* vm : {"db", "mail"}) ask({"vm create", {vm}, {{"--memory", "1GiB"}}});
+  ask({"checkpoint create", {"web"}, {}});
+  for (const auto& [from, to] : {std::pair{"web", "x"}, {"db", "web"}, {"x", "db"}, {"mail", "x"}})
+    ask({"vm rename", {from}, {{"--to", to}}});
+  ask({"vm create", {"mail"}, {{"--memory", "1GiB"}}});
+  ask({"disk create", {"child.vhdx"}, {{"--parent", own_disk_path(*cluster_.state().vm("mail"))}}});
+  const auto paths = [](const ClusterState& state) {
+    std::vector<std::string> all;
+    for (const auto& [name, vm] : state.vms())
+      for (const VmFile& file : files_of(state, *vm)) all.push_back(name + ": " + describe(file));
+    for (const auto& [key, disk] : state.disks()) all.push_back(disk->parent());
+    return all;
+  };
+  const ClusterState copy = imported();
+  EXPECT_EQ(paths(copy), paths(cluster_.state()));
+  EXPECT_EQ(own_disk_path(*copy.vm("db")), R"(C:\ClusterStorage\Volume1\web\web.vhdx)");
+  const pb::Drive& drive = copy.hardware().at("db")->checkpoints(0).settings().drives(0);
+  EXPECT_EQ(path_in(drive, *copy.vm("db")), R"(C:\ClusterStorage\Volume1\web\web.vhdx)");
+}
+
+TEST(ClusterFileNames, OfFilesAreValidAndUnique) {
+  const auto problem = [](const std::string& name) {
+    return read_cluster_file(
+               "failsim-cluster: 1\nnodes: {HV01: {memory: 8GiB}}\nvms:\n"
+               "  web: {owner: HV01, memory: 1GiB}\n"
+               "  db: {owner: HV01, memory: 1GiB, file-name: '" +
+               name + "'}")
+        .problems.at(0)
+        .text;
+  };
+  EXPECT_NE(problem("web").find("The files of VM 'web' are called 'web'."), std::string::npos);
+  for (const char* name : {"../web", "web,a/b"})
+    EXPECT_NE(problem(name).find("it has a '/'"), std::string::npos);
 }
 
 TEST_F(ExportAtLimits, KeepsAllNodesInOneSite) {

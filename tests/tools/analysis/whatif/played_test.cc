@@ -36,6 +36,18 @@ TEST(Whatif, ForetellsWhatDrawnClustersDoInVirtualTime) {
   EXPECT_TRUE(verdicts.contains(Verdict::kNoQuorum));
 }
 
+TEST(Whatif, FollowsVmsWhoseFilesHaveOtherNames) {
+  const ClusterFile file = cluster_of(
+      "failsim-cluster: 1\nnodes: {A: {memory: 8GiB}, B: {memory: 8GiB}, C: {memory: 8GiB}}\nvms:\n"
+      "  db: {owner: A, memory: 1GiB, file-name: web}\n"
+      "  web: {owner: A, memory: 1GiB, file-name: db}");
+  const Case one = cases_of(file.state, file.names, CaseKind::kNode).front();
+  const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+  EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
+                                SimulatedCluster(file, 1).play(one).places),
+            "");
+}
+
 class LargeCluster : public testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(LargeCluster, PlacesEveryVmAsPredicted) {
