@@ -87,7 +87,7 @@ json::object verified_manifest(const fs::path& snapshot) {
   std::optional<json::object> manifest = read_manifest(snapshot);
   if (!manifest)
     fail_damaged_snapshot(snapshot, std::string(kSnapshotManifest) + " is unreadable.");
-  const json::object& files = object_in(*manifest, "files");
+  const json::object& files = object_in(*manifest, "files"_opt);
   if (files.empty()) verify_without_checksums(snapshot, *manifest);
   for (const auto& [key, saved] : files) {
     const std::string name(key);

@@ -53,7 +53,7 @@ std::optional<Tie> read_tie(const ClusterDirectory& directory) {
   if (!fs::is_regular_file(fs::symlink_status(directory.lock_file(), absent))) return std::nullopt;
   const std::string text = read_own_file(directory.lock_file()).value_or("");
   const std::optional<json::object> record = parse_object(text.substr(0, text.find('\n')));
-  if (!record || number_in(*record, "path_hash") != stable_hash(resolved_path(directory)))
+  if (!record || number_in(*record, "path_hash"_opt) != stable_hash(resolved_path(directory)))
     return std::nullopt;
   return Tie{mark_from_json(object_in(*record, "owner")),
              mark_from_json(object_in(*record, "watchdog")),

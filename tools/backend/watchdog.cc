@@ -149,7 +149,7 @@ class WatchdogProcess {
   void remove_ready_file() const {
     if (!fs::is_regular_file(ready_file_)) return;
     const std::optional<json::object> ready = parse_object(read_file(ready_file_).value_or(""));
-    if (ready && text_in(*ready, "directory") == directory_.path()) remove_file(ready_file_);
+    if (ready && text_in(*ready, "directory"_opt) == directory_.path()) remove_file(ready_file_);
   }
 
   // The lock file goes last, because a launch that finds the tie in it waits for this process.

@@ -22,6 +22,9 @@ struct JsonKey {
   std::string_view name;
   bool is_optional;
 };
+inline JsonKey optional_key(std::string_view name) {
+  return {name, true};
+}
 inline JsonKey operator""_opt(const char* text, std::size_t /*size*/) {
   return {text, true};
 }

@@ -9,7 +9,7 @@ namespace {
 // The history shows results, and leaves out the steps that lead to them.
 bool is_intermediate_step(const json::object& event) {
   const std::string kind = text_in(event, "kind");
-  const std::string to = enum_name_in(event, "to");
+  const std::string to = enum_name_in(event, "to"_opt);
   if (is_event(kind, "resource-state")) return to.ends_with("Pending");
   if (is_event(kind, "vm-state")) return to != "Running" && to != "TurnedOff" && to != "Paused";
   if (is_event(kind, "migration-state")) return to != "Canceled" && to != "Failure";
@@ -28,7 +28,7 @@ std::vector<GroupHistoryLine> group_history(const std::string& vm, const json::a
     const std::string object = text_in(event, "object");
     const std::string kind = text_in(event, "kind");
     const bool is_of_group = object == "vm/" + vm || object == "group/" + vm ||
-                             (object.starts_with("resource/") && text_in(event, "group") == vm);
+                             (object.starts_with("resource/") && text_in(event, "group"_opt) == vm);
     const bool is_of_owner = is_event(kind, "node-state") && object == "node/" + owner;
     if ((!is_of_group && !is_of_owner) || is_intermediate_step(event)) continue;
     // The source node of a failed migration may no longer own the VM.

@@ -22,19 +22,19 @@ namespace {
 constexpr std::size_t kMostNamesInALine = 24;
 
 std::string text_of_cell(const Column& column, const json::object& row) {
-  return column.text ? column.text(row) : readable_in(row, column.key);
+  return column.text ? column.text(row) : readable_in(row, optional_key(column.key));
 }
 
 std::string displayed_state(const Listing& listing, const json::object& row) {
   const auto column = std::ranges::find(listing.columns, listing.state_key, &Column::key);
-  return column == listing.columns.end() ? readable_in(row, listing.state_key)
+  return column == listing.columns.end() ? readable_in(row, optional_key(listing.state_key))
                                          : text_of_cell(*column, row);
 }
 
 // A table has one word for each outcome. CSV keeps the value that Microsoft's documents define.
 std::string documented_state(const Listing& listing, const json::object& row) {
   const std::string displayed = displayed_state(listing, row);
-  const std::string value = plain_in(row, listing.state_key);
+  const std::string value = plain_in(row, optional_key(listing.state_key));
   return outcome_word(value) == displayed ? value : displayed;
 }
 
@@ -57,9 +57,11 @@ json::array matching_rows(Context& context, const Arguments& arguments, const Li
   for (const json::value& value : rows) {
     const json::object& row = value.as_object();
     const auto has_name = [&](const std::string& pattern) {
-      return matches_pattern(plain_in(row, listing.name_key), pattern);
+      return matches_pattern(plain_in(row, optional_key(listing.name_key)), pattern);
     };
-    const auto has_node = [&](const std::string& key) { return text_in(row, key) == node; };
+    const auto has_node = [&](const std::string& key) {
+      return text_in(row, optional_key(key)) == node;
+    };
     if (!patterns.empty() && std::ranges::none_of(patterns, has_name)) continue;
     if (!node.empty() && std::ranges::none_of(listing.node_keys, has_node)) continue;
     if (!states.empty()) {
@@ -106,7 +108,7 @@ json::array with_only(const Columns& columns, const json::array& rows) {
 // A field is written as it is, but the table's text is used for the state, which may combine
 // several fields, and for a list of objects.
 json::value csv_value(const Listing& listing, const Column& column, const json::object& row) {
-  const json::array& items = array_in(row, column.key);
+  const json::array& items = array_in(row, optional_key(column.key));
   if (column.text && column.key == listing.state_key)
     return json::value(documented_state(listing, row));
   const bool uses_text = !items.empty() && items[0].is_object();
@@ -141,14 +143,17 @@ void print_causes(Context& context, const ProblemList& problems, const std::stri
 
 Column count_column(const std::string& key) {
   return {key, "", [key](const json::object& row) {
-            return is_null_in(row, key) ? "-" : std::to_string(array_in(row, key).size());
+            return is_null_in(row, optional_key(key))
+                       ? "-"
+                       : std::to_string(array_in(row, optional_key(key)).size());
           }};
 }
 
 Column names_column(const std::string& key, const std::string& label) {
   return {key, label, [key](const json::object& row) {
             std::vector<std::string> names;
-            for (const json::value& name : array_in(row, key)) names.push_back(plain(name));
+            for (const json::value& name : array_in(row, optional_key(key)))
+              names.push_back(plain(name));
             return names.empty() ? "-" : first_names(names, kMostNamesInALine);
           }};
 }

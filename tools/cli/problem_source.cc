@@ -70,9 +70,9 @@ ProblemList read_problems(Client& client, const json::object& view) {
       add_node(ReasonId::kNodeDown, node.at("name"), "Its Cluster service is not running.");
   }
   // The remaining fields are absent if no node answered at the first attempt.
-  for (const json::value& node : array_in(view, "silent"))
+  for (const json::value& node : array_in(view, "silent"_opt))
     add_node(ReasonId::kNodeUnreachable, node, "Its process does not answer this command.");
-  for (const json::value& other : array_in(view, "disagree")) {
+  for (const json::value& other : array_in(view, "disagree"_opt)) {
     add_node(ReasonId::kNodeCutOff, other.at("node"),
              other.at("quorum").as_bool() ? "It does not follow the same leader as the other nodes."
                                           : "It is not in contact with the quorum.");

@@ -24,7 +24,7 @@ using RowText = std::function<std::string(const json::object&)>;
 std::string active_faults_line(const json::object& status) {
   std::map<std::uint64_t, std::string>
       faults;  // A fault has one row for each node that it affects.
-  for (const json::value& part : array_in(status, "faults")) {
+  for (const json::value& part : array_in(status, "faults"_opt)) {
     faults.emplace(number_in(part.as_object(), "id"), text_in(part.as_object(), "kind"));
   }
   std::vector<std::string> kinds;
@@ -144,9 +144,9 @@ std::string status_text(const json::object& status, bool shows_all, const Screen
                      quorum_phrase(status) + "\n";
   for (const std::string& line : problems.lines()) head += "  ! " + line + "\n";
   if (!faults.empty()) head += "  ! " + faults + "\n";
-  const std::string profile = is_null_in(status, "profile")
+  const std::string profile = is_null_in(status, "profile"_opt)
                                   ? ""
-                                  : "\n" + profile_sentence(text_in(status, "profile")) + "\n";
+                                  : "\n" + profile_sentence(text_in(status, "profile"_opt)) + "\n";
   const std::size_t width = wrapping_width(screen);
   return folded(head, width) + "\n" + nodes_text(status, problems, shows_all, screen) +
          vms_text(status, problems, shows_all, screen) + folded(profile, width);

@@ -67,7 +67,7 @@ void check_new_vms(Context& context, const std::vector<std::string>& names) {
 
 // `vm start --all` leaves out the VMs that are running, and so on.
 bool can_act_on(const std::string& verb, const json::object& object) {
-  const auto state = static_cast<VmState>(enum_value_in(object, "state"));
+  const auto state = static_cast<VmState>(enum_value_in(object, "state"_opt));
   if (verb.starts_with("guest ")) return state == VmState::kRunning;
   const std::optional<VmMethod> method =
       verb.starts_with("vm ") ? vm_method_of_verb(verb.substr(3)) : std::nullopt;

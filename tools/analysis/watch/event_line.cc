@@ -19,12 +19,12 @@ std::string clock_of_event(const json::object& event) {
 }  // namespace
 
 std::string event_line(const json::object& event) {
-  const bool shows_level = enum_value_in(event, "level") < kInformation;
+  const bool shows_level = enum_value_in(event, "level"_opt) < kInformation;
   return as_one_line(
       padded(plain_in(event, "number") + " ", 6) + clock_of_event(event) +
       padded(plain_in(event, "node") + " ", 9) + padded(plain_in(event, "kind") + " ", 20) +
       padded(plain_in(event, "object") + " ", 14) +
-      (shows_level ? enum_name_in(event, "level") + ": " : "") + event_message(event));
+      (shows_level ? enum_name_in(event, "level"_opt) + ": " : "") + event_message(event));
 }
 
 std::string short_event_line(const json::object& event) {

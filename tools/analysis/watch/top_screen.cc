@@ -39,19 +39,19 @@ std::string migration_text(const json::object& migration) {
   constexpr std::size_t kBar = 10;
   const std::size_t done = std::min(kBar, number_in(migration, "migration_progress") / 10);
   return "[" + std::string(done, '#') + std::string(kBar - done, '.') + "] to " +
-         plain_in(migration, "to") + ", " + text_in(migration, "status") + ", " +
+         plain_in(migration, "to") + ", " + text_in(migration, "status"_opt) + ", " +
          show_size(number_in(migration, "bytes_sent")) + " sent " +
          text_in(migration, "not_converging");
 }
 
 ProblemList problems_in(const json::object& snapshot) {
   json::array rows;
-  for (const auto& row : object_in(snapshot, "problems")) rows.push_back(row.value());
+  for (const auto& row : object_in(snapshot, "problems"_opt)) rows.push_back(row.value());
   return ProblemList(std::move(rows));
 }
 
 TopRow vm_row(const json::object& vm, const json::object& migrations, const ProblemList& problems) {
-  const json::object& migration = object_in(migrations, plain_in(vm, "job_id"));
+  const json::object& migration = object_in(migrations, optional_key(plain_in(vm, "job_id")));
   const std::string name = text_in(vm, "name");
   const std::string state = problems.with_labels(enum_name_in(vm, "state"), "vm", name);
   return {true, name,
@@ -68,7 +68,7 @@ std::vector<std::string> top_head(const json::object& snapshot, std::size_t most
   std::vector<std::string> lines = {
       text_in(cluster, "name") + (flag_in(quorum, "quorum") ? ": quorum, " : ": NO QUORUM, ") +
       plain_in(quorum, "votes_present") + " of " + plain_in(quorum, "votes") + " votes, leader " +
-      plain_in(cluster, "leader") + ", seen by " + text_in(quorum, "seen_by")};
+      plain_in(cluster, "leader"_opt) + ", seen by " + text_in(quorum, "seen_by")};
   const ProblemList problems = problems_in(snapshot);
   if (!problems.rows().empty()) lines.front() += ", " + counted(problems.rows().size(), "problem");
   if (!snapshot.contains("problems"))
@@ -76,7 +76,7 @@ std::vector<std::string> top_head(const json::object& snapshot, std::size_t most
   for (const std::string& line : problems.lines(1)) lines.push_back("! " + line);
   const std::string note = text_in(object_in(cluster, "stage"), "note");
   if (!note.empty()) lines.push_back(note);
-  for (const json::value& fault : array_in(cluster, "faults")) {
+  for (const json::value& fault : array_in(cluster, "faults"_opt)) {
     lines.push_back("fault " + plain_in(fault.as_object(), "id") + ": " +
                     text_in(fault.as_object(), "order"));
   }
@@ -98,7 +98,7 @@ std::vector<TopRow> top_rows(const json::object& snapshot) {
   std::vector<TopRow> rows;
   for (const auto& seat : array_in(object_in(object_in(snapshot, "cluster"), "quorum"), "nodes")) {
     const std::string name = text_in(seat.as_object(), "name");
-    const json::object& node = object_in(object_in(snapshot, "nodes"), name);
+    const json::object& node = object_in(object_in(snapshot, "nodes"), optional_key(name));
     const std::string state = problems.with_labels(displayed_node_state(node), "node", name);
     rows.push_back({false, name,
                     padded(name, 18) + padded(state + " ", 11) +

@@ -24,7 +24,7 @@ constexpr milliseconds kSecondOpinion{1000};
 
 Failure failure_of(const HttpAnswer& answer) {
   const std::optional<json::object> body = parse_object(answer.body);
-  Error error = body ? error_from_json(object_in(*body, "error")) : Error{};
+  Error error = body ? error_from_json(object_in(*body, "error"_opt)) : Error{};
   if (error.code == Code::kOk) {
     error = {Code::kInvalidData,
              "A node answered with HTTP status " + std::to_string(answer.status) +

@@ -97,12 +97,12 @@ std::string sum_of_votes(const json::object& quorum) {
 }
 
 bool is_kept_out(const json::object& node) {
-  return (enum_value_in(node, "status_information") & kNodeQuarantined) != 0;
+  return (enum_value_in(node, "status_information"_opt) & kNodeQuarantined) != 0;
 }
 
 std::string displayed_node_state(const json::object& node) {
   if (is_kept_out(node)) return "Quarantined";
-  const bool is_isolated = (enum_value_in(node, "status_information") & kNodeIsolated) != 0;
+  const bool is_isolated = (enum_value_in(node, "status_information"_opt) & kNodeIsolated) != 0;
   return is_isolated ? "Isolated" : plain_in(node, "state");
 }
 

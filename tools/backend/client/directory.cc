@@ -25,7 +25,7 @@ ClusterNames names_in(const json::object& description) {
   ClusterNames names;
   const auto read = [&](const char* key, void (ClusterNames::*set)(NodeId, std::string_view)) {
     NodeId id = 0;
-    for (const json::value& name : array_in(description, key)) {
+    for (const json::value& name : array_in(description, optional_key(key))) {
       (names.*set)(++id, name.is_string() ? std::string(name.get_string()) : "");
     }
   };
@@ -66,14 +66,14 @@ std::optional<ClusterDescription> ClusterDirectory::description() const {
   if (!text) return std::nullopt;
   const std::optional<json::object> object = parse_object(*text);
   const ClusterDescription found =
-      object ? ClusterDescription{text_in(*object, "name"),
-                                  text_in(*object, "subnet"),
-                                  static_cast<std::uint32_t>(number_in(*object, "nodes")),
+      object ? ClusterDescription{text_in(*object, "name"_opt),
+                                  text_in(*object, "subnet"_opt),
+                                  static_cast<std::uint32_t>(number_in(*object, "nodes"_opt)),
                                   number_in(*object, "node_memory_bytes"),
                                   number_in(*object, "record_limit_bytes"),
-                                  number_in(*object, "place"),
+                                  number_in(*object, "place"_opt),
                                   names_in(*object),
-                                  flag_in(*object, "is_virtual")}
+                                  flag_in(*object, "is_virtual"_opt)}
              : ClusterDescription{};
   if (found.name.empty() || found.subnet.empty() || found.nodes == 0 ||
       found.nodes > kMaximumNodes) {
@@ -109,7 +109,7 @@ json::object ClusterDirectory::read_leniently() const {
 }
 
 std::vector<NodeId> ClusterDirectory::nodes() const {
-  const std::uint64_t last = number_in(read_leniently(), "nodes");
+  const std::uint64_t last = number_in(read_leniently(), "nodes"_opt);
   std::vector<NodeId> nodes;
   for (NodeId node = 1; node <= last && node <= kLastNode; ++node) {
     if (!is_evicted(node)) nodes.push_back(node);
@@ -170,7 +170,7 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
   const std::optional<std::string> text = read_own_file(processes_file());
   const std::optional<json::object> object = text ? parse_object(*text) : std::nullopt;
   if (!object) return std::nullopt;
-  const std::uint64_t noted = number_in(*object, "place");
+  const std::uint64_t noted = number_in(*object, "place"_opt);
   if (noted != 0 && noted != place()) return std::nullopt;  // of the one this was copied from
   RunningProcesses running;
   running.supervisor = mark_from_json(object_in(*object, "supervisor"));
@@ -179,7 +179,7 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
     const json::object& row = child.get_object();
     running.children.push_back({text_in(row, "name"), mark_from_json(object_in(row, "process")),
                                 static_cast<std::uint32_t>(number_in(row, "instance")),
-                                flag_in(row, "is_frozen")});
+                                flag_in(row, "is_frozen"_opt)});
   }
   if (const json::value* rows = object->if_contains("computers")) {
     running.computers = node::computers_from_json(*rows);

@@ -54,7 +54,8 @@ void Output::table_of(const json::array& objects, const std::vector<std::string>
   for (const json::value& value : objects) {
     if (!value.is_object()) continue;
     std::vector<std::string> row;
-    for (const std::string& key : keys) row.push_back(readable_in(value.get_object(), key));
+    for (const std::string& key : keys)
+      row.push_back(readable_in(value.get_object(), optional_key(key)));
     rows.push_back(std::move(row));
   }
   table(headings, rows);

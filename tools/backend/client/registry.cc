@@ -63,7 +63,7 @@ std::vector<RunningCluster> Registry::running() const {
   for (const fs::directory_entry& file : fs::directory_iterator(directory_, error)) {
     if (file.path().extension() != ".json") continue;
     const std::optional<json::object> object = parse_object(read_file(file.path()).value_or(""));
-    if (!object || !is_alive(mark_from_json(object_in(*object, "supervisor")))) {
+    if (!object || !is_alive(mark_from_json(object_in(*object, "supervisor"_opt)))) {
       remove_file(file.path());
       continue;
     }

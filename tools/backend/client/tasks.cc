@@ -87,9 +87,9 @@ void settle_downtime(Client& client, json::object& migration) {
   const std::string vm = text_in(migration, "vm");
   // The last read comes after a pause, in which a node that lives has sent its measurement.
   for (bool is_settled = false; !is_settled && client.clock().now() < deadline;) {
-    const bool will_be_measured =
-        flag_in(migration, "is_downtime_estimate") && !flag_in(migration, "restarted_elsewhere");
-    is_settled = !flag_in(migration, "is_vm_down") && !will_be_measured;
+    const bool will_be_measured = flag_in(migration, "is_downtime_estimate"_opt) &&
+                                  !flag_in(migration, "restarted_elsewhere");
+    is_settled = !flag_in(migration, "is_vm_down"_opt) && !will_be_measured;
     client.clock().sleep(kSettlePause);
     migration = migration_of_job(client, vm, number_in(migration, "job_id"));
   }
@@ -192,7 +192,7 @@ void PhaseLines::print_new() {
 
 void PhaseLines::print_outcome(const json::object& migration) {
   if (progress_.on_terminal()) return;
-  progress_.phase(text_in(migration, "vm") + ": " + text_in(migration, "status"));
+  progress_.phase(text_in(migration, "vm") + ": " + text_in(migration, "status"_opt));
 }
 
 void PhaseLines::print_phase(const std::string& vm, MigrationState phase) {
@@ -217,9 +217,9 @@ void PhaseLines::print_events() {
 
 void PhaseLines::print(const json::object& event) {
   since_ = std::max(since_, number_in(event, "number"));
-  if (number_in(event, "job_id") != job_) return;
+  if (number_in(event, "job_id"_opt) != job_) return;
   const std::string kind = text_in(event, "kind");
-  const std::string vm = text_in(event, "vm");
+  const std::string vm = text_in(event, "vm"_opt);
   if (is_event(kind, "not-converging") || is_event(kind, "post-copy") || is_event(kind, "queued") ||
       is_event(kind, "job-state")) {
     progress_.phase(event_message(event));
@@ -244,7 +244,7 @@ std::string expectation_text(const json::object& migration) {
 }
 
 std::string progress_line(const json::object& migration) {
-  const std::string head = text_in(migration, "vm") + ": " + text_in(migration, "status");
+  const std::string head = text_in(migration, "vm") + ": " + text_in(migration, "status"_opt);
   if (enum_name_in(migration, "job_state") == "New") return head;
   return head + "  " + plain_in(migration, "migration_progress") + " %, round " +
          plain_in(migration, "rounds") + ", " + show_size(number_in(migration, "bytes_sent")) +
@@ -300,17 +300,17 @@ int migration_exit(const json::object& migration) {
 }
 
 std::string downtime_text(const json::object& migration) {
-  return (flag_in(migration, "is_downtime_estimate") ? "up to " : "") +
+  return (flag_in(migration, "is_downtime_estimate"_opt) ? "up to " : "") +
          show_duration_ms(number_in(migration, "downtime_ms"));
 }
 
 std::string vm_fate_sentence(const json::object& migration) {
   const std::string vm = text_in(migration, "vm");
   const std::string downtime = downtime_text(migration);
-  if (flag_in(migration, "is_vm_down")) {
+  if (flag_in(migration, "is_vm_down"_opt)) {
     return vm +
-           (flag_in(migration, "is_downtime_estimate") ? " has not been seen running for "
-                                                       : " has been down for ") +
+           (flag_in(migration, "is_downtime_estimate"_opt) ? " has not been seen running for "
+                                                           : " has been down for ") +
            show_duration_ms(number_in(migration, "downtime_ms")) + ".";
   }
   const bool has_downtime = number_in(migration, "downtime_ms") != 0;

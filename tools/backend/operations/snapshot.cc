@@ -57,7 +57,7 @@ void restore_lost_states(Client& client, const json::object& manifest) {
     std::vector<std::uint64_t> tasks;
     const json::object present = states_of(client, lost.type);
     for (const auto& [name, saved] : object_in(manifest, lost.type)) {
-      const std::string state = text_in(present, name);
+      const std::string state = text_in(present, optional_key(name));
       const bool has_started = state == "Running" && std::string_view(lost.method) == "/start";
       if (saved != lost.saved || saved == state.c_str() || has_started) continue;
       tasks.push_back(

@@ -28,7 +28,7 @@ namespace {
 // For those who ask from other machines; nothing if they cannot.
 std::string from_outside(const json::object& endpoints) {
   const json::object& first = array_in(endpoints, "nodes").front().as_object();
-  const auto at = node::parse_endpoint(text_in(first, "outside"));
+  const auto at = node::parse_endpoint(text_in(first, "outside"_opt));
   if (!at) return "";
   const bool is_any = at->address == "0.0.0.0" || at->address == "::";
   std::array<char, HOST_NAME_MAX + 1> machine = {};
@@ -46,11 +46,11 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   if (context.json()) return context.output().data(endpoints);
   const json::array& nodes = array_in(endpoints, "nodes");
   context.output().table_of(nodes, {"name", "address", "api_port", "pid"});
-  if (const json::object& winrm = object_in(endpoints, "winrm"); !winrm.empty()) {
+  if (const json::object& winrm = object_in(endpoints, "winrm"_opt); !winrm.empty()) {
     context.output().message("WinRM is at " + text_in(winrm, "endpoint") + " for user " +
                              text_in(winrm, "user") + "; the password is in " +
                              text_in(winrm, "file") + ".");
-    const std::string lack = text_in(winrm, "no_scripts");
+    const std::string lack = text_in(winrm, "no_scripts"_opt);
     if (!lack.empty()) context.output().message("Only single cmdlets are supported. " + lack);
   }
   const ClusterDirectory directory(text_in(endpoints, "directory"));

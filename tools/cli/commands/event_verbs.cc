@@ -33,16 +33,16 @@ struct Wanted {
 
   bool matches(const json::object& event) const {
     const bool is_of_group =
-        vm.empty() || failsim::folded(text_in(event, "vm")) == failsim::folded(vm) ||
-        failsim::folded(text_in(event, "group")) == failsim::folded(vm) ||
+        vm.empty() || failsim::folded(text_in(event, "vm"_opt)) == failsim::folded(vm) ||
+        failsim::folded(text_in(event, "group"_opt)) == failsim::folded(vm) ||
         failsim::folded(text_in(event, "object")) == failsim::folded("group/" + vm) ||
         failsim::folded(text_in(event, "object")) == failsim::folded("vm/" + vm);
     const auto is_kind = [&event](const std::string& kind) {
       return kind == text_in(event, "kind") ||
-             std::ranges::any_of(array_in(event, "windows_event_ids"),
+             std::ranges::any_of(array_in(event, "windows_event_ids"_opt),
                                  [&kind](const json::value& id) { return plain(id) == kind; });
     };
-    return is_of_group && enum_value_in(event, "level") <= least_grave &&
+    return is_of_group && enum_value_in(event, "level"_opt) <= least_grave &&
            text_in(event, "time") >= not_before &&
            (object.empty() || matches_pattern(text_in(event, "object"), object)) &&
            (kinds.empty() || std::ranges::any_of(kinds, is_kind)) && condition.matches(event);

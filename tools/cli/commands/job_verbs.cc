@@ -113,7 +113,7 @@ int request_state_change(Context& context, const Arguments& arguments) {
     context.output().data(result);
     return exit;
   }
-  const Error error = error_from_json(object_in(result, "error"));
+  const Error error = error_from_json(object_in(result, "error"_opt));
   result.erase("error");
   context.output().fields(result);
   if (!error.message.empty()) throw Failure{error, exit};

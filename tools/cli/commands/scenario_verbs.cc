@@ -142,10 +142,10 @@ void print_result(const json::object& result) {
     std::cout << "  (" << show_duration_ms(number_in(result, key)) << " " << what << ")";
   }
   std::cout << std::endl;
-  for (const json::value& line : array_in(result, "lead_up")) {
+  for (const json::value& line : array_in(result, "lead_up"_opt)) {
     std::cerr << "    " << as_lines(plain(line)) << '\n';
   }
-  for (const json::value& violation : array_in(result, "violations")) {
+  for (const json::value& violation : array_in(result, "violations"_opt)) {
     std::cerr << "  " << text_in(violation.as_object(), "label") << ": "
               << as_lines(text_in(violation.as_object(), "text")) << '\n';
   }
@@ -164,7 +164,7 @@ class Results {
   explicit Results(bool is_json) : is_json_(is_json) {}
 
   void add(json::object result) {
-    worst_ = scenario::worse(worst_, static_cast<Verdict>(number_in(result, "exit")));
+    worst_ = scenario::worse(worst_, static_cast<Verdict>(number_in(result, "exit"_opt)));
     result.erase("exit");
     has_error_ = has_error_ || result.contains("error");
     if (!is_json_) print_result(result);

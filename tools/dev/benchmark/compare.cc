@@ -32,7 +32,8 @@ double number_of(const json::value* value, const std::string& file) {
 
 std::vector<double> runs_in(const json::object& row, const char* key, const std::string& file) {
   std::vector<double> runs;
-  for (const json::value& run : cli::array_in(row, key)) runs.push_back(number_of(&run, file));
+  for (const json::value& run : cli::array_in(row, optional_key(key)))
+    runs.push_back(number_of(&run, file));
   return runs;
 }
 
@@ -106,8 +107,9 @@ std::vector<Row> rows_in(std::string_view text, const std::string& file) {
             cli::text_in(object, "metric"), number_of(object.if_contains("value"), file),
             cli::text_in(object, "unit"),   std::nullopt,
             runs_in(object, "runs", file)};
-    if (!cli::is_null_in(object, "peer")) {
-      row.peer = {cli::text_in(object, "peer"), number_of(object.if_contains("peer_value"), file),
+    if (!cli::is_null_in(object, "peer"_opt)) {
+      row.peer = {cli::text_in(object, "peer"_opt),
+                  number_of(object.if_contains("peer_value"), file),
                   runs_in(object, "peer_runs", file)};
     }
     rows.push_back(std::move(row));

@@ -86,7 +86,7 @@ std::optional<double> iperf3_rate(const BulkOptions& options) {
                      port, "-t", kIperfSeconds, "-l", "1M", "-C", "reno", "-J"});
     const boost::json::object answer =
         cli::parse_object(client.output).value_or(boost::json::object{});
-    const auto& received = cli::object_in(cli::object_in(answer, "end"), "sum_received");
+    const auto& received = cli::object_in(cli::object_in(answer, "end"_opt), "sum_received"_opt);
     bits_per_second = static_cast<double>(cli::number_in(received, "bits_per_second"));
   }
   // It serves one client and ends, but one that it has never answered counts for it, too.

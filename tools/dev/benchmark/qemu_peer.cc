@@ -253,11 +253,12 @@ Result<BulkFigure> migrate(Qemu& source, Qemu& target, const BulkOptions& option
   json::object state;
   const bool ended = await([&] {
     state = source.call("query-migrate").value_or(json::object{});
-    const std::string status = cli::text_in(state, "status");
+    const std::string status = cli::text_in(state, "status"_opt);
     // The times come a moment after the status.
-    return status == "failed" || (status == "completed" && cli::number_in(state, "total-time") > 0);
+    return status == "failed" ||
+           (status == "completed" && cli::number_in(state, "total-time"_opt) > 0);
   });
-  if (!ended || cli::text_in(state, "status") != "completed") {
+  if (!ended || cli::text_in(state, "status"_opt) != "completed") {
     return failed("it did not complete within a minute");
   }
   const double gib = static_cast<double>(options.bytes) / static_cast<double>(kGibibyte);

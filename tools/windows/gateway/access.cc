@@ -29,7 +29,8 @@ bool needs_role_break(const std::string& property) {
 // A command that sends a request needs the role of that request.
 std::optional<Role> role_of_command(const json::object& body) {
   node::Words words;
-  for (const json::value& word : cli::array_in(body, "words")) words.push_back(cli::plain(word));
+  for (const json::value& word : cli::array_in(body, "words"_opt))
+    words.push_back(cli::plain(word));
   const auto effect = node::effect_of(words);
   if (!effect || effect == node::CommandEffect::kBreaks) return Role::kBreak;
   // Options can stand anywhere, so the positions of the words are not known.
@@ -46,7 +47,7 @@ std::optional<Role> role_of_command(const json::object& body) {
 bool names_guarded_property(const std::string& target, const json::object& body) {
   std::optional<node::Target> parsed = node::parse_target(target);
   if (parsed && needs_role_break(parsed->query["name"])) return true;
-  const model::Input properties = node::wmi_input(cli::object_in(body, "properties"));
+  const model::Input properties = node::wmi_input(cli::object_in(body, "properties"_opt));
   return std::ranges::any_of(properties.names(), [](const std::string& name) {
     return needs_role_break(name.substr(name.rfind('.') + 1));
   });
@@ -120,7 +121,7 @@ json::value Access::ask(const std::string& method, const std::string& target,
 // A command has no request id, so it is sent once: to a node that answers, and if possible to none
 // that it names, which it may stop.
 json::value Access::run_command(const json::object& body) {
-  const json::array& words = cli::array_in(body, "words");
+  const json::array& words = cli::array_in(body, "words"_opt);
   std::vector<NodeId> nodes = directory().nodes();
   const ClusterNames names = directory().names();
   std::stable_partition(nodes.begin(), nodes.end(), [&](NodeId node) {
@@ -153,7 +154,7 @@ std::vector<json::object> Access::all(std::string_view collection) {
 }
 
 void Access::perform(const std::string& target, const json::object& body) {
-  const std::uint64_t task = cli::number_in(ask("POST", target, body).as_object(), "task");
+  const std::uint64_t task = cli::number_in(ask("POST", target, body).as_object(), "task"_opt);
   if (task != 0) cli::require_success(cli::wait_for_task(client_, task));
 }
 

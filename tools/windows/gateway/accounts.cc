@@ -38,11 +38,11 @@ std::vector<Account> accounts_of(const cli::ClusterDirectory& directory) {
   cli::json::object kept =
       cli::parse_object(cli::read_own_file(file).value_or("")).value_or(cli::json::object());
   // A copy of a directory is another cluster.
-  if (cli::number_in(kept, "place") != directory.place()) kept = {{"place", directory.place()}};
+  if (cli::number_in(kept, "place"_opt) != directory.place()) kept = {{"place", directory.place()}};
   std::vector<Account> accounts;
   for (const Role role : kRoles) {
     Account& account = accounts.emplace_back(account_of(role));
-    if (cli::text_in(kept, account.user).empty()) {
+    if (cli::text_in(kept, optional_key(account.user)).empty()) {
       kept[account.user] = cli::random_hex(kPasswordBytes);
     }
     account.password = cli::text_in(kept, account.user);

@@ -32,8 +32,8 @@ void find_affected(std::span<const json::object> events, Opportunity& at) {
       at.vm = text_in(event, "vm");
     }
     const bool is_move = (kind == "owner" || kind == "group-owner") &&
-                         enum_name_in(event, "state_change_reason") == "Move";
-    if (is_move && at.target.empty() && (at.vm.empty() || at.vm == text_in(event, "vm"))) {
+                         enum_name_in(event, "state_change_reason"_opt) == "Move";
+    if (is_move && at.target.empty() && (at.vm.empty() || at.vm == text_in(event, "vm"_opt))) {
       at.source = text_in(event, "from");
       at.target = text_in(event, "to");
     }

@@ -43,9 +43,9 @@ std::vector<std::string> names_in_path(std::string_view pattern,
 
 // Returns the class of the first change in a batch of records, or null.
 const records::RecordClass* changed_record_class(const json::object& body) {
-  const json::array& changes = array_in(body, "changes");
+  const json::array& changes = array_in(body, "changes"_opt);
   if (changes.empty() || !changes[0].is_object()) return nullptr;
-  return records::find_record_class(text_in(changes[0].get_object(), "class"));
+  return records::find_record_class(text_in(changes[0].get_object(), "class"_opt));
 }
 
 std::vector<std::string> objects_of(const node::HttpRoute& route, const node::Target& target,
@@ -55,11 +55,12 @@ std::vector<std::string> objects_of(const node::HttpRoute& route, const node::Ta
     if (target.query.contains(key)) objects.push_back(target.query.at(key));
   }
   for (const char* key : {"name", "object", "path"}) {
-    if (objects.empty() && !text_in(body, key).empty()) objects.push_back(text_in(body, key));
+    if (objects.empty() && !text_in(body, optional_key(key)).empty())
+      objects.push_back(text_in(body, optional_key(key)));
   }
-  if (const std::string key = text_in(object_in(body, "keys"), "Name"); !key.empty())
+  if (const std::string key = text_in(object_in(body, "keys"_opt), "Name"_opt); !key.empty())
     objects.push_back(key);
-  for (const json::value& word : array_in(body, "words")) objects.push_back(plain(word));
+  for (const json::value& word : array_in(body, "words"_opt)) objects.push_back(plain(word));
   // The key of a record may be random, so only its class names the request.
   if (const records::RecordClass* type = changed_record_class(body))
     objects.emplace_back(type->name);
@@ -74,7 +75,7 @@ bool starts_or_stops_node(const std::vector<std::string>& words) {
 
 // Msvm_ComputerSystem.RequestStateChange has a number where the HTTP API has a verb.
 bool requests_running_state(const json::object& body) {
-  const std::string state = plain_in(object_in(body, "arguments"), "RequestedState");
+  const std::string state = plain_in(object_in(body, "arguments"_opt), "RequestedState"_opt);
   return state == "2" || state == "32777";
 }
 
@@ -87,12 +88,12 @@ std::string title_of(const node::HttpRoute& route, const std::vector<std::string
   if (route.body.starts_with("as ")) add(route.body.substr(3));
   if (route.operation == "vmMethod") add("vm");
   if (route.operation == "announceShutdown")
-    add(flag_in(body, "restarts") ? "restart computer" : "shut down computer");
+    add(flag_in(body, "restarts"_opt) ? "restart computer" : "shut down computer");
   if (title.empty() && route.operation != "runCommand" && !route.path.starts_with("/v1/wmi/"))
     add(route.operation);
   for (const std::string& object : objects) add(object);
-  if (flag_in(body, "drain")) add("--drain");
-  if (const std::string to = text_in(body, "to"); !to.empty()) add("--to " + to);
+  if (flag_in(body, "drain"_opt)) add("--drain");
+  if (const std::string to = text_in(body, "to"_opt); !to.empty()) add("--to " + to);
   return cut_to_columns(as_one_line(title), kTitleColumns);
 }
 
@@ -111,7 +112,7 @@ void read_user_agent(const std::string& agent, Request& request) {
 std::string subject_of_read(const node::HttpRoute& route, const node::Target& target,
                             const json::object& body) {
   if (route.operation == "queryWmi") {
-    const Result<model::Query> query = model::parse_query(text_in(body, "query"));
+    const Result<model::Query> query = model::parse_query(text_in(body, "query"_opt));
     return query ? query.value().class_name : "";
   }
   if (route.operation == "getProperty" && target.query.contains("name"))
@@ -154,10 +155,10 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   request.node = text_in(message, "node");
   request.leader = text_in(message, "leader");
   request.last_event = number_in(message, "last_event");
-  if (const auto origin = node::parse_request_origin(text_in(message, "origin")))
+  if (const auto origin = node::parse_request_origin(text_in(message, "origin"_opt)))
     request.origin = {origin->script, origin->line, origin->cmdlet};
-  read_user_agent(text_in(message, "agent"), request);
-  if (flag_in(message, "is_machine_command")) {
+  read_user_agent(text_in(message, "agent"_opt), request);
+  if (flag_in(message, "is_machine_command"_opt)) {
     describe_power_action(target.substr(target.rfind('/') + 1), request);
     return request;
   }
@@ -174,7 +175,7 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   // An entry in a log is not a step of the procedure.
   if (const auto* type = changed_record_class(body); type != nullptr && type->drops_oldest)
     return request;
-  if (!text_in(body, "to").empty()) body["to"] = names.canonical(text_in(body, "to"));
+  if (!text_in(body, "to"_opt).empty()) body["to"] = names.canonical(text_in(body, "to"_opt));
   std::vector<std::string> objects = objects_of(*route, *parsed, body);
   for (std::string& object : objects) object = names.canonical(object);
   request.is_change = request.operation != "runCommand" || starts_or_stops_node(objects);

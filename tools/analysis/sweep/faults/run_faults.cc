@@ -53,7 +53,7 @@ void record_response(FaultContext& context, const json::object& response, Reques
   if (const auto body = parse_object(response.at("body").as_string())) {
     context.recorder.note(request.answered_ns, "error",
                           as_one_line(std::to_string(request.status) + ": " +
-                                      text_in(object_in(*body, "error"), "message")),
+                                      text_in(object_in(*body, "error"_opt), "message")),
                           request.origin);
   }
 }

@@ -45,7 +45,7 @@ Relay::Relay(const cli::ClusterDirectory& directory, const Sandbox& sandbox,
         peer.send({{"status", 200}, {"body", json::serialize(node::model_document())}});
       } else {
         ::setenv(node::kOriginVariable,
-                 cli::text_in(request, "origin").substr(0, node::kLongestOrigin).c_str(), 1);
+                 cli::text_in(request, "origin"_opt).substr(0, node::kLongestOrigin).c_str(), 1);
         peer.send(answer_request(directory, account, request));
       }
     }

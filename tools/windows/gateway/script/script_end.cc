@@ -23,7 +23,7 @@ void ScriptEnd::stop(StopReason reason, const std::string& detail) {
 void ScriptEnd::add_remarks(const cli::json::object& message) {
   for (auto& kind : remarks_) {
     const cli::json::array earlier = kind.value().as_array();
-    for (const cli::json::value& text : cli::array_in(message, kind.key_c_str())) {
+    for (const cli::json::value& text : cli::array_in(message, optional_key(kind.key_c_str()))) {
       const cli::json::value line(as_one_line(cli::plain(text)));
       if (std::ranges::count(earlier, line) == 0) kind.value().as_array().push_back(line);
     }

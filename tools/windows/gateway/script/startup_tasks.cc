@@ -74,11 +74,12 @@ std::optional<StartupTask> StartupTasks::task_of(NodeId node, const Computer& co
   std::optional<StartupTask> found;
   const records::RecordSet set = cli::read_computer_records(directory_)[node];
   for (const records::Record& record : set.list(records::scheduled_task::kClass.name, "")) {
-    if (!cli::flag_in(record.fields, "RunsAtStartup")) continue;
+    if (!cli::flag_in(record.fields, "RunsAtStartup"_opt)) continue;
     const std::string name = as_one_line(record.key);
     if (found) refuse_task(*found, "at the same time as the task '" + name + "'");
     found = {computer, name, cli::text_in(record.fields, "Xml")};
-    if (cli::text_in(record.fields, "Role") != "break") refuse_task(*found, "as another account");
+    if (cli::text_in(record.fields, "Role"_opt) != "break")
+      refuse_task(*found, "as another account");
   }
   return found;
 }

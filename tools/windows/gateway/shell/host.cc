@@ -56,7 +56,7 @@ std::pair<FileDescriptor, FileDescriptor> connected_pair() {
 
 json::object answer_request(const cli::ClusterDirectory& directory, const Account& account,
                             const json::object& request) {
-  cli::request_origin() = cli::text_in(request, "origin");
+  cli::request_origin() = cli::text_in(request, "origin"_opt);
   unsigned status = 200;
   json::value body;
   try {
@@ -119,8 +119,8 @@ bool Host::run(Job& job) {
   const Clock::time_point deadline = Clock::now() + kLongestCommand;
   send(job.order());
   while (const auto message = next(job, deadline)) {
-    job.write(Job::Stream::kOut, cli::text_in(*message, "stdout"));
-    job.write(Job::Stream::kErr, cli::text_in(*message, "stderr"));
+    job.write(Job::Stream::kOut, cli::text_in(*message, "stdout"_opt));
+    job.write(Job::Stream::kErr, cli::text_in(*message, "stderr"_opt));
     if (!message->contains("exit")) continue;
     finish(job, *message);
     return !cli::flag_in(*message, "is_spent");

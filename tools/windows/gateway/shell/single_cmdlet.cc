@@ -156,7 +156,7 @@ bool run_single_cmdlet(Access& access, Job& job) {
   if (!values || (!cmdlet->verb.empty() && !values->contains("name"))) return false;
 
   note_asked(access.directory(), {{"cmdlet", std::string(cmdlet->name)}});
-  const std::string name = cli::text_in(*values, "name");
+  const std::string name = cli::text_in(*values, "name"_opt);
   values->erase("name");
   if (!cmdlet->verb.empty()) {
     access.perform(path_of(cmdlet->noun.collection, name) + "/" + std::string(cmdlet->verb),

@@ -224,9 +224,9 @@ json::value request_task_start(Access& access, const json::object& request) {
 void notice_boots_before(const json::object& body) {
   const auto is_of_task = [](const json::value& change) {
     return change.is_object() &&
-           begins_with_word(cli::text_in(change.get_object(), "class"), kTaskClass);
+           begins_with_word(cli::text_in(change.get_object(), "class"_opt), kTaskClass);
   };
-  if (std::ranges::any_of(cli::array_in(body, "changes"), is_of_task))
+  if (std::ranges::any_of(cli::array_in(body, "changes"_opt), is_of_task))
     task_scheduler->notice_boots();
 }
 

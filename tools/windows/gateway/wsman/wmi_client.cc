@@ -16,7 +16,7 @@ Properties from_json(const json::object& values, const json::object& types,
 Property item_from_json(std::string name, const json::value& value, const json::object& types,
                         const std::string& prefix) {
   using enum Property::Kind;
-  const std::string type = cli::text_in(types, prefix + name);
+  const std::string type = cli::text_in(types, optional_key(prefix + name));
   if (value.is_null()) return {std::move(name)};
   if (type.starts_with("object")) {
     Properties parts = from_json(value.as_object(), types, prefix + name + ".");
@@ -124,7 +124,8 @@ void put_instance(Access& access, const Instance& instance, const Properties& wa
   const json::object current = flattened(instance.properties);
   json::object changed;
   for (const auto& [name, texts] : flattened(wanted)) {
-    if (as_xml(texts.as_array()) != as_xml(cli::array_in(current, name))) changed[name] = texts;
+    if (as_xml(texts.as_array()) != as_xml(cli::array_in(current, optional_key(name))))
+      changed[name] = texts;
   }
   json::object body = body_for(access, instance);
   body["properties"] = std::move(changed);
