@@ -43,7 +43,7 @@ layers=(
   'tools/check: tools/check/ tools/base/junit.h node/base/markup.h node/incident/page.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
   'node/model: node/model/ node/base/markup.h cluster/'
-  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h node/incident/ node/power/ tools/check/ storage/ cluster/'
+  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h tools/control/fault_targets.h node/api/answer_faults.h node/incident/ node/power/ tools/check/ storage/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.

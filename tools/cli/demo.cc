@@ -215,7 +215,7 @@ std::string Demo::kill_target() {
   require(migration_exit(migration) == kExitOnSource, "the migration failed, and web is on node-1");
   require(number_in(object_in(vm("web"), "guest"), "boot_id") == boot, "web was not booted again");
   show_stored_failure();
-  FaultInjector(*client_, "failsim demo", 0).heal(strike.fault.id);
+  faults_of(*client_)->heal(strike.fault.id);
   wait_until_up(*client_, "node-2");
   return "Failure; web stayed on node-1, and node-2 is Up again";
 }

@@ -7,6 +7,7 @@ add_library(cluster_client STATIC
   control.cc
   directory.cc
   event_message.cc
+  fault_rows.cc
   http.cc
   intercepted_command.cc
   lockstep_client.cc

@@ -13,14 +13,14 @@ AimedFault::AimedFault(Client& client, std::string vm, fault::MigrationFault fau
     : client_(client),
       vm_(std::move(vm)),
       fault_(std::move(fault)),
-      injector_(client, "failsim migrate", std::random_device()()),
+      injector_(faults_of(client, "failsim migrate", std::random_device()())),
       names_(names_with_networks(client)) {
   // Any two members can stand in for the nodes of the migration.
   const std::vector<NodeId> nodes = client_.directory().nodes();
   const Result<fault::Order> order =
       fault_.order(names_, {nodes.front(), nodes.back(), nodes.front()});
   if (!order) fail(order.error());
-  injector_.check(order.value());
+  injector_->check(order.value());
   const json::object row = client_.get("/v1/vms/" + percent_encoded(vm_)).as_object();
   job_under_way_ = number_in(row, "job_id");
   const std::string state = enum_name_in(row, "state");
@@ -90,7 +90,7 @@ Strike AimedFault::strike(std::uint64_t job,
                           const std::function<void(const json::object&)>& waiting) {
   const BreakpointHit hit = await_hit(job, waiting);
   if (is_armed_in_simulation()) {
-    InjectedFault injected = simulated_fault(simulated_strike_, {}, names_);
+    control::InjectedFault injected = simulated_fault(simulated_strike_, {}, names_);
     injected.order = injected.parts.front().order;
     return {injected, hit.at};
   }
@@ -102,18 +102,17 @@ Strike AimedFault::strike(std::uint64_t job,
     if (released_on_return != nullptr && !released_on_return->hit()) {
       fail(Code::kTimeout, "The migration did not wait any longer.", "");
     }
-    return {injector_.inject(adjust(order.take())), hit.at};
+    return {injector_->inject(adjust(order.take())), hit.at};
   } catch (const Failure& failure) {
     fail(fault_.never_struck(failure.error.message));
   }
 }
 
 bool AimedFault::is_still_active(const Strike& strike) {
-  for (const json::value& value : injector_.list()) {
-    const json::object& row = value.as_object();
-    if (number_in(row, "id") != strike.fault.id) continue;
-    if (row.contains("hits") && number_in(row, "hits") == 0) {
-      injector_.heal(strike.fault.id);
+  for (const control::ActiveFault& active : injector_->list()) {
+    if (active.id != strike.fault.id) continue;
+    if (active.counts && active.counts->hits == 0) {
+      injector_->heal(strike.fault.id);
       fail(fault_.never_struck("Nothing reached it before the migration ended."));
     }
     return true;

@@ -13,7 +13,7 @@
 namespace failsim::cli {
 
 struct Strike {
-  InjectedFault fault;
+  control::InjectedFault fault;
   fault::Breakpoint at;
 };
 
@@ -50,7 +50,7 @@ class AimedFault {
   Client& client_;
   const std::string vm_;
   const fault::MigrationFault fault_;
-  FaultInjector injector_;
+  const std::unique_ptr<control::Faults> injector_;
   ClusterNames names_;
   std::uint64_t job_under_way_ = 0;
   std::unique_ptr<BreakpointFile> breakpoint_;

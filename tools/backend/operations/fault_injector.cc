@@ -12,14 +12,18 @@
 #include "node/incident/action_log.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
-#include "tools/backend/processes/process_faults.h"
+#include "tools/control/fault_targets.h"
 
 namespace failsim::cli {
 namespace {
 
+using control::ActiveFault;
+using control::FaultPart;
+using control::InjectedFault;
 using fault::Members;
 
 constexpr std::chrono::milliseconds kNodeLimit{5'000};
@@ -89,126 +93,160 @@ Members names_of(const std::vector<NodeId>& nodes) {
   return members;
 }
 
-// Sends a command that the supervisor answers with faults, and gives their nodes their own names.
-json::array supervisor_faults(const ClusterDirectory& directory, const json::object& command) {
-  json::array faults = array_in(command_supervisor(directory, command), "faults");
-  const ClusterNames names = directory.names();
-  for (json::value& row : faults) {
-    json::object& one = row.as_object();
-    one["order"] = fault::with_own_names(text_in(one, "order"), names);
-  }
-  return faults;
-}
-
 template <typename T>
 T must(Result<T> result) {
   if (!result) fail(result.error());
   return result.take();
 }
 
-}  // namespace
+// Both backends share these parts, because the supervisor takes the same commands on both.
+class SupervisedFaults : public control::Faults {
+ public:
+  SupervisedFaults(Client& client, std::string by, std::uint64_t seed)
+      : client_(client), by_(std::move(by)), random_(seed) {}
 
-ClusterNames names_with_networks(Client& client) {
-  ClusterNames names = client.directory().names();
-  const json::value rows = client.get("/v1/networks");
-  NetworkId id = 0;
-  for (const json::value& row : rows.as_array()) {
-    names.name_network(++id, text_in(row.as_object(), "name"));
+  void check(const fault::Order& order) override {
+    supervised_faults(client_.directory());  // The option --no-faults refuses this.
+    if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
+    const fault::Place place = order.kind->place;
+    if (place == fault::Place::kGuest) must(fault::resolve_vms(order.on, Seen(client_)));
+    if (place != fault::Place::kNode && place != fault::Place::kLink) return;
+    for (const Members& side : {order.on.from, order.on.to}) {
+      if (side.role != Members::Role::kNames || side.names.empty()) continue;
+      must(fault::resolve_nodes({side, false, false, {}}, Seen(client_), random_));
+    }
   }
-  return names;
-}
 
-std::string FaultPart::performer(const ClusterNames& names) const {
-  return node == 0 ? "launcher" : names.node(node);
-}
+  bool renew(const InjectedFault& fault, Duration lease) override {
+    for (FaultPart part : fault.parts) {
+      part.order.lease = lease;
+      try {
+        perform(part, fault.id);
+      } catch (const Failure& failure) {
+        if (failure.error.code == Code::kOperationAborted) return false;
+        const bool is_gone =
+            failure.error.code == Code::kNodeDown || failure.error.code == Code::kConnectionRefused;
+        if (!is_gone) throw;
+      }
+    }
+    return true;
+  }
 
-InjectedFault simulated_fault(const json::object& row, const fault::Order& order,
-                              const ClusterNames& names) {
-  return {row.at("id").to_number<std::uint64_t>(),
-          order,
-          {{0, must(fault::parse_order(plain(row.at("order")), names))}},
-          std::string(row.at("weakened").as_string())};
-}
+  std::vector<ActiveFault> list() override { return supervised_faults(client_.directory()); }
 
-InjectedFault FaultInjector::inject(const fault::Order& order) {
-  if (is_virtual()) {
+  std::vector<ActiveFault> heal(std::optional<std::uint64_t> id) override {
+    std::vector<ActiveFault> healed = heal_parts(id);
+    if (!id || !healed.empty()) return healed;
+    fail(Code::kNotFound, "No fault " + std::to_string(*id) + " is active.",
+         "List active faults: failsim fault list");
+  }
+
+ protected:
+  virtual void perform(const FaultPart& part, std::uint64_t id) {
+    command_supervisor(
+        client_.directory(),
+        {{"command", "fault"}, {"id", id}, {"order", fault::to_text(part.order)}, {"by", by_}});
+  }
+
+  virtual std::vector<ActiveFault> heal_parts(std::optional<std::uint64_t> id) {
+    json::object command = {{"command", "fault-heal"}};
+    if (id) command["id"] = *id;
+    return faults_in(array_in(command_supervisor(client_.directory(), command), "faults"),
+                     client_.directory().names());
+  }
+
+  Client& client_;
+  const std::string by_;
+  Random random_;
+};
+
+class FaultsInSimulation final : public SupervisedFaults {
+ public:
+  using SupervisedFaults::SupervisedFaults;
+
+  InjectedFault inject(const fault::Order& order) override {
     const json::object command = {
         {"command", "fault"}, {"order", fault::to_text(order)}, {"by", by_}};
     return simulated_fault(command_supervisor(client_.directory(), command), order,
                            client_.directory().names());
   }
+};
+
+class FaultsOnProcesses final : public SupervisedFaults {
+ public:
+  using SupervisedFaults::SupervisedFaults;
+
+  InjectedFault inject(const fault::Order& order) override;
+  void check(const fault::Order& order) override {
+    SupervisedFaults::check(order);
+    check_supported(order);
+  }
+  std::vector<ActiveFault> list() override;
+
+ private:
+  void perform(const FaultPart& part, std::uint64_t id) override;
+  std::vector<ActiveFault> heal_parts(std::optional<std::uint64_t> id) override;
+  static void check_supported(const fault::Order& order);
+  InjectedFault plan(const fault::Order& order);
+  bool is_on_packets(const fault::Order& order) const;
+  std::vector<FaultPart> parts_of_nodes(InjectedFault& fault);
+  std::vector<FaultPart> parts_of_links(fault::Order order);
+  std::vector<FaultPart> parts_of_guests(const fault::Order& order);
+  std::vector<FaultPart> parts_of_volume(const fault::Order& order);
+  std::vector<NodeId> without_dead(const Members& asked, std::vector<NodeId> nodes) const;
+  control::HealthyVotes healthy_votes();
+  void check_running(const fault::Order& order, const std::vector<FaultPart>& parts) const;
+  bool is_running(NodeId node) const {
+    return process_of_node(client_.directory(), node_name(node)).has_value();
+  }
+  std::vector<ActiveFault> faults_of_nodes();
+  json::value ask_node(NodeId node, const std::string& method, const std::string& target,
+                       const json::object& body = {});
+};
+
+InjectedFault FaultsOnProcesses::inject(const fault::Order& order) {
   InjectedFault fault = plan(order);
   fault.id = number_in(command_supervisor(client_.directory(), {{"command", "fault-id"}}), "id");
   // The supervisor is told first, because a node whose disk fails may exit at once.
   std::vector<FaultPart> parts = fault.parts;
-  std::ranges::stable_partition(parts, [](const FaultPart& part) { return part.node == 0; });
+  std::ranges::stable_partition(parts, [](const FaultPart& part) { return part.node == kNoNode; });
   try {
     for (const FaultPart& part : parts) perform(part, fault.id);
   } catch (const Failure&) {
     try {
-      heal(fault.id);
-    } catch (const Failure&) {
-      // Nothing of it was in force, or its lease ends it.
+      heal_parts(fault.id);
+    } catch (const Failure& failure) {
+      if (failure.error.code != Code::kConnectionRefused) throw;  // Otherwise, the part expires.
     }
     throw;
   }
   if (parts.size() > 1) {
-    note_action(client_.directory(), {.what = incident::ActionNote::What::kDescribed, .action = {.fault = fault.id, .line = fault::to_text(order)}});
+    note_action(client_.directory(),
+                {.what = incident::ActionNote::What::kDescribed,
+                 .action = {.fault = fault.id, .line = fault::to_text(order)}});
   }
   return fault;
 }
 
-bool FaultInjector::renew(const InjectedFault& fault, Duration lease) {
-  for (FaultPart part : fault.parts) {
-    part.order.lease = lease;
-    try {
-      perform(part, fault.id);
-    } catch (const Failure& failure) {
-      if (failure.error.code == Code::kOperationAborted) return false;
-      const bool is_gone =
-          failure.error.code == Code::kNodeDown || failure.error.code == Code::kConnectionRefused;
-      if (!is_gone) throw;
-    }
-  }
-  return true;
+void FaultsOnProcesses::perform(const FaultPart& part, std::uint64_t id) {
+  if (part.node == kNoNode) return SupervisedFaults::perform(part, id);
+  ask_node(part.node, "POST", "/v1/faults",
+           {{"order", fault::to_text(part.order)}, {"id", id}, {"by", by_}});
 }
 
-void FaultInjector::perform(const FaultPart& part, std::uint64_t id) {
-  const std::string line = fault::to_text(part.order);
-  if (part.node == 0) {
-    command_supervisor(client_.directory(),
-                       {{"command", "fault"}, {"id", id}, {"order", line}, {"by", by_}});
-  } else {
-    ask_node(part.node, "POST", "/v1/faults", {{"order", line}, {"id", id}, {"by", by_}});
-  }
+// ---- The parts of a fault -----------------------------------------------------------------------
+
+void FaultsOnProcesses::check_supported(const fault::Order& order) {
+  if (order.kind->in_processes.is_performed) return;
+  fail(Code::kInvalidState,
+       "The fault " + std::string(order.kind->name) + " is not supported on real processes: " +
+           std::string(order.kind->in_processes.reason) + ".",
+       "Use it in a simulation: failsim up --on virtual.");
 }
 
-// ---- who does what ------------------------------------------------------------------------------
-
-void FaultInjector::check_supported(const fault::Order& order) {
-  if (!order.kind->in_processes.is_performed && !is_virtual()) {
-    fail(Code::kInvalidState,
-         "The fault " + std::string(order.kind->name) + " is not supported on real processes: " +
-             std::string(order.kind->in_processes.reason) + ".",
-         "Use it in a simulation: failsim up --on virtual.");
-  }
+InjectedFault FaultsOnProcesses::plan(const fault::Order& order) {
+  check_supported(order);
   if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
-}
-
-void FaultInjector::check(const fault::Order& order) {
-  command_supervisor(client_.directory(), {{"command", "fault-list"}});  // --no-faults refuses it.
-  check_supported(order);
-  const fault::Place place = order.kind->place;
-  if (place == fault::Place::kGuest) must(fault::resolve_vms(order.on, Seen(client_)));
-  if (place != fault::Place::kNode && place != fault::Place::kLink) return;
-  for (const Members& side : {order.on.from, order.on.to}) {
-    if (side.role != Members::Role::kNames || side.names.empty()) continue;
-    must(fault::resolve_nodes({side, false, false, {}}, Seen(client_), random_));
-  }
-}
-
-InjectedFault FaultInjector::plan(const fault::Order& order) {
-  check_supported(order);
   InjectedFault fault;
   fault.order = order;
   switch (order.kind->place) {
@@ -229,7 +267,7 @@ InjectedFault FaultInjector::plan(const fault::Order& order) {
 }
 
 // Whether the launcher performs it on the packets of a cluster with `up --netns`.
-bool FaultInjector::is_on_packets(const fault::Order& order) const {
+bool FaultsOnProcesses::is_on_packets(const fault::Order& order) const {
   if (order.kind->in_processes.on_packets == fault::OnPackets::kNever) return false;
   if (order.only_network() != 0) return false;  // the kernel has one bridge for all networks
   const json::object command = {{"command", "fault-packets"},
@@ -237,18 +275,21 @@ bool FaultInjector::is_on_packets(const fault::Order& order) const {
   return flag_in(command_supervisor(client_.directory(), command), "performed");
 }
 
-std::vector<FaultPart> FaultInjector::parts_of_nodes(InjectedFault& fault) {
+std::vector<FaultPart> FaultsOnProcesses::parts_of_nodes(InjectedFault& fault) {
   fault::Order order = fault.order;
-  std::vector<NodeId> nodes = must(fault::resolve_nodes(order.on, Seen(client_), random_));
-  nodes = without_dead(order.on.from, std::move(nodes));
-  if (order.survivable) nodes = survivable(std::move(nodes), fault);
+  std::vector<NodeId> nodes = must(control::running_targets(
+      order, Seen(client_), random_, std::bind_front(&FaultsOnProcesses::is_running, this)));
+  if (order.survivable) {
+    fault.weakened =
+        must(control::spare_quorum(order, healthy_votes(), client_.directory().names(), nodes));
+  }
   order.on.from = names_of(nodes);
   order.survivable = false;
   if (is_on_packets(order)) return {{0, order}};
   std::vector<FaultPart> parts;
   if (order.only_network() != 0) {  // see node/faults/reach.h
     for (const NodeId member : client_.directory().members()) {
-      if (is_running(member) && !stands_still(member)) parts.push_back({member, order});
+      if (is_responsive(client_.directory(), member)) parts.push_back({member, order});
     }
   } else if (order.kind->in_processes.by_node) {
     for (const NodeId node : nodes) {
@@ -262,7 +303,7 @@ std::vector<FaultPart> FaultInjector::parts_of_nodes(InjectedFault& fault) {
 }
 
 // At the sender; the volume's ends are performed by the node at the other end.
-std::vector<FaultPart> FaultInjector::parts_of_links(fault::Order order) {
+std::vector<FaultPart> FaultsOnProcesses::parts_of_links(fault::Order order) {
   const Seen seen(client_);
   auto ends = must(fault::resolve_ends(order.on, seen, random_));
   ends.from = without_dead(order.on.from, std::move(ends.from));
@@ -291,7 +332,7 @@ std::vector<FaultPart> FaultInjector::parts_of_links(fault::Order order) {
   return parts;
 }
 
-std::vector<FaultPart> FaultInjector::parts_of_guests(const fault::Order& order) {
+std::vector<FaultPart> FaultsOnProcesses::parts_of_guests(const fault::Order& order) {
   const Seen seen(client_);
   std::map<NodeId, std::vector<std::string>> by_owner;
   for (const std::string& vm : must(fault::resolve_vms(order.on, seen))) {
@@ -311,7 +352,7 @@ std::vector<FaultPart> FaultInjector::parts_of_guests(const fault::Order& order)
 }
 
 // The launcher, or every node that could use the volume.
-std::vector<FaultPart> FaultInjector::parts_of_volume(const fault::Order& order) {
+std::vector<FaultPart> FaultsOnProcesses::parts_of_volume(const fault::Order& order) {
   std::vector<FaultPart> parts;
   if (order.kind->in_processes.by_launcher) {
     parts.push_back({0, order});
@@ -327,8 +368,8 @@ std::vector<FaultPart> FaultInjector::parts_of_volume(const fault::Order& order)
 
 // A subset such as "all", or a site, stands for those of its nodes that run. A dead node stays in
 // the result, so that the fault is rejected, if it is named or if no node would be left.
-std::vector<NodeId> FaultInjector::without_dead(const Members& asked,
-                                                std::vector<NodeId> nodes) const {
+std::vector<NodeId> FaultsOnProcesses::without_dead(const Members& asked,
+                                                    std::vector<NodeId> nodes) const {
   if (nodes.size() < 2) return nodes;
   const ClusterNames names = client_.directory().names();
   const auto number_of = [&names](const std::string& name) { return names.find_node(name); };
@@ -340,75 +381,37 @@ std::vector<NodeId> FaultInjector::without_dead(const Members& asked,
   return left.empty() ? nodes : left;
 }
 
-// Leaves so many out that a majority of the votes is neither Down nor hit by any fault of nodes.
-std::vector<NodeId> FaultInjector::survivable(std::vector<NodeId> nodes, InjectedFault& fault) {
-  const ClusterNames names = client_.directory().names();
-  std::set<std::string> whole;
-  const json::object status = cluster_view(client_);
-  for (const json::value& node : array_in(status, "nodes")) {
-    const std::string state = enum_name_in(node.as_object(), "state");
-    if (state == "Up" || state == "Paused") {
-      whole.insert(text_in(node.as_object(), "name"));
-    }
-  }
-  for (const json::value& row : list()) {
-    const Result<fault::Order> other = fault::parse_order(text_in(row.as_object(), "order"), names);
-    if (!other || other.value().kind->place != fault::Place::kNode) continue;
-    for (const std::string& name : other.value().on.from.names) whole.erase(name);
-  }
+control::HealthyVotes FaultsOnProcesses::healthy_votes() {
+  const ClusterDirectory& directory = client_.directory();
   const json::object quorum = client_.get("/v1/quorum").as_object();
-  for (const json::value& node : array_in(quorum, "nodes")) {
-    if (number_in(node.as_object(), "votes") == 0) whole.erase(text_in(node.as_object(), "name"));
+  control::HealthyVotes healthy{
+      .voters = {}, .needed = number_in(quorum, "votes_needed"), .is_one_view = true};
+  json::array members = array_in(quorum, "nodes");
+  if (!is_null_in(quorum, "witness")) members.push_back(quorum.at("witness"));
+  for (const json::value& row : members) {
+    const NodeId member = id_of_member(row.as_object());
+    const bool votes =
+        number_in(row.as_object(), "votes") != 0 && flag_in(row.as_object(), "is_present");
+    if (votes && runs_service(directory, member) && is_responsive(directory, member))
+      healthy.voters.insert(member);
   }
-  const json::object witness = object_in(quorum, "witness");
-  std::size_t spare =
-      whole.size() + (flag_in(witness, "is_present") ? number_in(witness, "votes") : 0);
-  // Without a healthy majority, the node that answered may be the one that is cut off. The nodes
-  // that it reports as Down may then be the majority.
-  const bool is_reliable = spare >= number_in(quorum, "votes_needed");
-  spare -= std::min<std::size_t>(spare, number_in(quorum, "votes_needed"));
-  std::vector<NodeId> hit;
-  std::string spared;
-  for (const NodeId node : nodes) {
-    const bool costs = !is_reliable || whole.contains(names.node(node));
-    if (!costs || spare > 0) {
-      if (costs) --spare;
-      hit.push_back(node);
-    } else {
-      spared += (spared.empty() ? "" : ", ") + names.node(node);
-    }
+  const ClusterNames names = directory.names();
+  for (const ActiveFault& other : list()) {
+    const fault::Kind& kind = *other.order.kind;
+    // A process that was just told to end may still be running.
+    if (!control::takes_vote(kind) && kind.costs != fault::Costs::kProcess) continue;
+    for (const std::string& name : other.order.on.from.names)
+      healthy.voters.erase(names.find_node(name));
   }
-  if (hit.empty()) {
-    fail(Code::kInvalidState,
-         "The cluster would lose quorum with " + std::string(fault.order.kind->name) + " of " +
-             spared + ": only " + std::to_string(whole.size()) + " of " +
-             counted(client_.directory().nodes().size(), "node") +
-             (whole.size() == 1 ? " is healthy." : " are healthy."),
-         "Heal a fault or start a node first, or leave --survivable out.");
-  }
-  if (!spared.empty()) {
-    fault.weakened = "The fault was reduced to preserve quorum: " + spared +
-                     (spared.find(',') == std::string::npos ? " is spared." : " are spared.");
-  }
-  return hit;
+  return healthy;
 }
 
-bool FaultInjector::is_running(std::uint32_t node) const {
-  return process_of_node(client_.directory(), node_name(node)).has_value();
-}
-
-// A process that was stopped takes a request and never answers.
-bool FaultInjector::stands_still(std::uint32_t node) const {
-  const auto process = process_of_node(client_.directory(), node_name(node));
-  return process && is_stopped(*process);
-}
-
-void FaultInjector::check_running(const fault::Order& order,
-                                  const std::vector<FaultPart>& parts) const {
+void FaultsOnProcesses::check_running(const fault::Order& order,
+                                      const std::vector<FaultPart>& parts) const {
   for (const FaultPart& part : parts) {
     if (part.node == 0) continue;
     const std::string name = client_.directory().names().node(part.node);
-    if (stands_still(part.node)) {
+    if (is_running(part.node) && !is_responsive(client_.directory(), part.node)) {
       fail(Code::kNodeNotAvailable,
            name + " is frozen, so " + std::string(order.kind->name) + " cannot be injected there.",
            "Heal that fault first. List active faults: failsim fault list");
@@ -424,60 +427,50 @@ void FaultInjector::check_running(const fault::Order& order,
   }
 }
 
-// ---- what is in force ---------------------------------------------------------------------------
+// ---- Active faults ------------------------------------------------------------------------------
 
-json::array FaultInjector::list() {
-  json::array rows = supervisor_faults(client_.directory(), {{"command", "fault-list"}});
-  if (is_virtual()) return rows;
+std::vector<ActiveFault> FaultsOnProcesses::faults_of_nodes() {
+  json::array rows;
   for (const NodeId node : client_.directory().members()) {
-    if (!is_running(node) || stands_still(node)) continue;
+    if (!is_responsive(client_.directory(), node)) continue;
     try {
-      const json::value of_node = ask_node(node, "GET", "/v1/faults");
-      for (const json::value& row : of_node.as_array()) rows.push_back(row);
+      const json::array more = ask_node(node, "GET", "/v1/faults").as_array();
+      rows.insert(rows.end(), more.begin(), more.end());
     } catch (const Failure& failure) {
-      // A process that begins or ends this moment has no faults.
-      if (failure.error.code != Code::kNodeDown) throw;
+      if (failure.error.code != Code::kNodeDown) throw;  // The process is starting or ending.
     }
   }
-  std::stable_sort(rows.begin(), rows.end(), [](const json::value& a, const json::value& b) {
-    return number_in(a.as_object(), "id") < number_in(b.as_object(), "id");
-  });
-  return rows;
+  return faults_in(rows, client_.directory().names());
 }
 
-// The launcher first: a process that is stopped would not listen.
-json::array FaultInjector::heal(std::optional<std::uint64_t> id) {
-  json::object command = {{"command", "fault-heal"}};
-  if (id) command["id"] = *id;
-  json::array healed = supervisor_faults(client_.directory(), command);
-  for (const json::value& row : list()) {
-    const json::object& fault = row.as_object();
-    if (id && number_in(fault, "id") != *id) continue;
-    const std::optional<std::uint32_t> node =
-        client_.directory().member_named(text_in(fault, "node"));
-    if (!node) continue;
+std::vector<ActiveFault> FaultsOnProcesses::list() {
+  std::vector<ActiveFault> faults = SupervisedFaults::list();
+  std::ranges::move(faults_of_nodes(), std::back_inserter(faults));
+  std::ranges::stable_sort(faults, {}, &ActiveFault::id);
+  return faults;
+}
+
+// The supervisor heals first, because a frozen process does not answer.
+std::vector<ActiveFault> FaultsOnProcesses::heal_parts(std::optional<std::uint64_t> id) {
+  std::vector<ActiveFault> healed = SupervisedFaults::heal_parts(id);
+  std::vector<ActiveFault> of_nodes = faults_of_nodes();
+  std::ranges::stable_sort(of_nodes, {}, &ActiveFault::id);
+  for (const ActiveFault& fault : of_nodes) {
+    if (id && fault.id != *id) continue;
     try {
-      ask_node(*node, "DELETE", "/v1/faults/" + std::to_string(number_in(fault, "id")));
-      healed.push_back(row);
+      ask_node(fault.node, "DELETE", "/v1/faults/" + std::to_string(fault.id));
+      healed.push_back(fault);
     } catch (const Failure& failure) {
       const bool is_over =
           failure.error.code == Code::kNotFound || failure.error.code == Code::kNodeDown;
       if (!is_over) throw;
     }
   }
-  if (id && healed.empty()) {
-    const auto is_frozen = std::bind_front(&FaultInjector::stands_still, this);
-    const bool may_be_hidden = !is_virtual() && std::ranges::any_of(client_.directory().members(), is_frozen);
-    fail(Code::kNotFound,
-         "No fault " + std::to_string(*id) + " is active" +
-             (may_be_hidden ? ", except perhaps on a frozen node, where it ends when the node continues." : "."),
-         "List active faults: failsim fault list");
-  }
   return healed;
 }
 
-json::value FaultInjector::ask_node(std::uint32_t node, const std::string& method,
-                                    const std::string& target, const json::object& body) {
+json::value FaultsOnProcesses::ask_node(NodeId node, const std::string& method,
+                                        const std::string& target, const json::object& body) {
   const std::string name = client_.directory().names().node(node);
   const auto process = process_of_node(client_.directory(), node_name(node));
   const HttpAnswer answer =
@@ -500,6 +493,32 @@ json::value FaultInjector::ask_node(std::uint32_t node, const std::string& metho
   if (answer.status / 100 == 2 && parsed) return *parsed;
   const json::object error = parse_object(answer.body).value_or(json::object{});
   fail(error_from_json(object_in(error, "error")));
+}
+
+}  // namespace
+
+std::unique_ptr<control::Faults> faults_of(Client& client, std::string by, std::uint64_t seed) {
+  if (client.description().is_virtual)
+    return std::make_unique<FaultsInSimulation>(client, std::move(by), seed);
+  return std::make_unique<FaultsOnProcesses>(client, std::move(by), seed);
+}
+
+InjectedFault simulated_fault(const json::object& row, const fault::Order& order,
+                              const ClusterNames& names) {
+  return {row.at("id").to_number<std::uint64_t>(),
+          order,
+          {{0, must(fault::parse_order(plain(row.at("order")), names))}},
+          std::string(row.at("weakened").as_string())};
+}
+
+ClusterNames names_with_networks(Client& client) {
+  ClusterNames names = client.directory().names();
+  const json::value rows = client.get("/v1/networks");
+  NetworkId id = 0;
+  for (const json::value& row : rows.as_array()) {
+    names.name_network(++id, text_in(row.as_object(), "name"));
+  }
+  return names;
 }
 
 }  // namespace failsim::cli

@@ -47,9 +47,7 @@ class Resetting {
   std::uint64_t heal() {
     std::set<std::uint64_t> faults;
     try {
-      for (const json::value& part : FaultInjector(client_, "failsim reset", 0).heal({})) {
-        faults.insert(number_in(part.as_object(), "id"));
-      }
+      for (const control::ActiveFault& part : faults_of(client_)->heal({})) faults.insert(part.id);
     } catch (const Failure& failure) {
       if (failure.error.code != Code::kInvalidState) throw;  // It was started with --no-faults.
     }

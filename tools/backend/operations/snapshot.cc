@@ -120,7 +120,7 @@ RunningProcesses require_running_without_recording(const Client& client) {
 
 void require_no_faults(Client& client) {
   try {
-    if (FaultInjector(client, "", 0).list().empty()) return;
+    if (faults_of(client)->list().empty()) return;
   } catch (const Failure& failure) {
     if (failure.error.code == Code::kInvalidState) return;  // It was started with --no-faults.
     throw;

@@ -15,6 +15,7 @@
 #include "cluster/request/typed.h"
 #include "node/api/answer_faults.h"
 #include "storage/sync_ledger.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/base/errors.h"
 #include "tools/base/process.h"
 
@@ -541,22 +542,14 @@ void ProcessFaults::note(const Fault& fault, const char* what) {
 
 json::object ProcessFaults::shown(const Fault& fault) const {
   const auto rest = std::max(Clock::duration::zero(), fault.until - outside_.now());
-  const std::string_view undo = fault.order.kind->undo;
-  json::object row = {
-      {"id", fault.id},
-      {"node", "launcher"},
-      {"order", fault::to_text(fault.order)},
-      {"kind", json::string(fault.order.kind->name.data(), fault.order.kind->name.size())},
-      {"by", fault.by},
-      {"undo", json::string(undo.data(), undo.size())},
-      {"remaining_ms", std::chrono::duration_cast<std::chrono::milliseconds>(rest).count()}};
+  control::ActiveFault row{fault.id, kNoNode, fault.order, fault.by,
+                           std::chrono::nanoseconds(rest).count()};
   if (is_point(fault.order)) {
     const FailpointBoard::Counts counts = outside_.board->counts(fault.id);
-    row["hits"] = counts.hits;
     const auto spared = static_cast<std::uint64_t>(fault.order.value_or("skip", 0));
-    row["performed"] = counts.performed - std::min(counts.performed, spared);
+    row.counts = {counts.hits, counts.performed - std::min(counts.performed, spared)};
   }
-  return row;
+  return fault_row(row, {});
 }
 
 }  // namespace failsim::cli

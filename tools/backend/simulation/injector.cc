@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/failpoint.h"
 
 namespace failsim::sim {
@@ -93,33 +92,12 @@ NodeId Injector::migration_target(const std::string& vm) const {
 
 // ---- What is hit --------------------------------------------------------------------------------
 
-// A node that is named has to be up; of a role or a share, those that are up are hit.
-Result<std::vector<NodeId>> Injector::resolve_running(const fault::Order& order) {
-  Result<std::vector<NodeId>> resolved = fault::resolve_nodes(order.on, *this, random_);
-  if (!resolved) return resolved.error();
-  const fault::Members& on = order.on.from;
-  std::vector<NodeId> running;
-  for (const NodeId node : resolved.value()) {
-    if (world_.is_on(node) || (world_.has(node) && fault::acts_on_boot(order.kind->effect))) {
-      running.push_back(node);
-    } else if (on.role == fault::Members::Role::kNames &&
-               std::ranges::count(on.names, world_.names().canonical(node_name(node))) > 0) {
-      return Error{Code::kNodeDown,
-                   world_.names().node(node) + " is down, so the fault " +
-                       std::string(order.kind->name) + " has no target there.",
-                   "Start the node first, or name another one."};
-    }
-  }
-  if (!running.empty()) return running;
-  return Error{Code::kNodeDown, "No node that matches \"" + to_text(order.on) + "\" is running.",
-               "Start a node first."};
-}
-
 Result<Hit> Injector::resolve(const fault::Order& order) {
   Hit hit;
   switch (order.kind->place) {
     case fault::Place::kNode: {
-      Result<std::vector<NodeId>> nodes = resolve_running(order);
+      Result<std::vector<NodeId>> nodes = control::running_targets(
+          order, *this, random_, [this](NodeId node) { return world_.is_on(node); });
       if (!nodes) return nodes.error();
       hit.nodes = nodes.take();
       break;
@@ -148,45 +126,19 @@ bool Injector::is_out(NodeId node) const {
   if (!world_.is_running(node) || world_.is_stopped(node)) return true;
   return std::any_of(in_force_.begin(), in_force_.end(), [node](const auto& entry) {
     const InForce& fault = entry.second;
-    return fault.kind->lasts && fault.kind->costs != fault::Costs::kNothing &&
+    return control::takes_vote(*fault.kind) &&
            std::find(fault.nodes.begin(), fault.nodes.end(), node) != fault.nodes.end();
   });
 }
 
-// So many nodes that the others, without those that are out already, are still a quorum.
-std::optional<Error> Injector::weaken(const fault::Order& order, Hit& hit,
-                                      std::string& weakened) const {
-  if (!order.survivable) return std::nullopt;
+control::HealthyVotes Injector::healthy_votes() const {
   const Member* furthest = world_.furthest();
-  const std::set<NodeId> voters = furthest != nullptr
-                                      ? furthest->log().voters().voting()
-                                      : std::set(world_.nodes().begin(), world_.nodes().end());
-  const std::size_t all = voters.size();
-  const auto out = static_cast<std::size_t>(
-      std::count_if(voters.begin(), voters.end(), [this](NodeId node) { return is_out(node); }));
-  std::size_t spare = all - (all / 2 + 1);
-  spare -= std::min(spare, out);
-  std::vector<NodeId> left;
-  for (const NodeId node : hit.nodes) {
-    if (is_out(node) || !voters.contains(node)) {
-      left.push_back(node);  // no worse than it is
-    } else if (spare > 0) {
-      left.push_back(node);
-      --spare;
-    }
-  }
-  if (left.empty()) {
-    return Error{Code::kInvalidState,
-                 "The cluster would lose quorum: " + std::to_string(out) + " of " +
-                     std::to_string(all) + " voters have already failed.",
-                 "Heal a fault first, or leave survivable out."};
-  }
-  if (left.size() < hit.nodes.size()) {
-    weakened = "The fault affects " + std::to_string(left.size()) + " instead of " +
-               std::to_string(hit.nodes.size()) + " nodes, to preserve quorum.";
-    hit.nodes = left;
-  }
-  return std::nullopt;
+  std::set<NodeId> voters = furthest != nullptr
+                                ? furthest->log().voters().voting()
+                                : std::set(world_.nodes().begin(), world_.nodes().end());
+  const std::size_t needed = voters.size() / 2 + 1;
+  std::erase_if(voters, [this](NodeId node) { return is_out(node); });
+  return {voters, needed};
 }
 
 // ---- Faults -------------------------------------------------------------------------------------
@@ -197,8 +149,11 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
   if (!resolved) return resolved.error();
   Hit hit = resolved.take();
   hit.fault = last_ + 1;
-  std::string weakened;
-  if (const auto error = weaken(order, hit, weakened)) return *error;
+  const Result<std::string> spared =
+      order.survivable ? control::spare_quorum(order, healthy_votes(), names(), hit.nodes)
+                       : std::string();
+  if (!spared) return spared.error();
+  const std::string& weakened = spared.value();
   Result<FaultActions::Undo> undo = actions_.perform(order, hit);
   if (!undo) {
     const Error& error = undo.error();

@@ -17,6 +17,7 @@
 #include "cluster/fault/selector.h"
 #include "tools/backend/simulation/fault_actions.h"
 #include "tools/backend/simulation/world.h"
+#include "tools/control/fault_targets.h"
 
 namespace failsim::sim {
 
@@ -85,8 +86,7 @@ class Injector : private fault::Surroundings {
   const ClusterState* state() const;
   const pb::MigrationJob* migration(const std::string& vm) const;
   Result<Hit> resolve(const fault::Order& order);
-  Result<std::vector<NodeId>> resolve_running(const fault::Order& order);
-  std::optional<Error> weaken(const fault::Order& order, Hit& hit, std::string& weakened) const;
+  control::HealthyVotes healthy_votes() const;
   bool is_out(NodeId node) const;
   void keep(FaultId id, const fault::Order& order, const Hit& hit, const std::string& weakened,
             FaultActions::Undo undo);

@@ -4,6 +4,7 @@
 
 #include "cluster/base/unicode.h"
 #include "storage/breakpoint_file.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
@@ -55,21 +56,14 @@ json::array SimulatedFaults::list(std::optional<sim::FaultId> only) const {
   json::array rows;
   for (const sim::ActiveFault& fault : injector_.list()) {
     if (only && fault.id != *only) continue;
-    const auto& [order, by, hit] = active_.at(fault.id);
-    json::object row = {{"id", fault.id},
-                        {"node", "launcher"},
-                        {"order", fault::to_text(order)},
-                        {"kind", order.kind->name},
-                        {"by", by},
-                        {"undo", order.kind->undo},
-                        {"remaining_ms", (fault.until - world_.now()) / kMillisecond}};
+    const auto& [order, by, hit, numbered] = active_.at(fault.id);
+    control::ActiveFault row{fault.id, kNoNode, numbered, by, fault.until - world_.now()};
     if (order.kind->place == fault::Place::kPoint) {
       const ArmedPoints::Counts counts = world_.failpoints().counts(fault.id);
       const auto spared = static_cast<std::uint64_t>(order.value_or("skip", 0));
-      row["hits"] = counts.hits;
-      row["performed"] = counts.performed - std::min(counts.performed, spared);
+      row.counts = {counts.hits, counts.performed - std::min(counts.performed, spared)};
     }
-    rows.push_back(std::move(row));
+    rows.push_back(fault_row(row, world_.names()));
   }
   return rows;
 }
@@ -131,7 +125,9 @@ void SimulatedFaults::began(sim::FaultId id, const fault::Order& order, const si
   if (!hit.nodes.empty()) resolved.on.from = {};
   for (const NodeId node : hit.nodes) resolved.on.from.names.push_back(world_.names().node(node));
   last_injected_ = {{"id", id}, {"order", fault::to_text(resolved)}, {"weakened", weakened}};
-  active_[id] = {resolved, injecting_client_.value_or("failpoint"), hit};
+  const std::string numbered = fault::with_default_names(fault::to_text(resolved), world_.names());
+  active_[id] = {resolved, injecting_client_.value_or("failpoint"), hit,
+                 fault::parse_order(numbered).value()};
   note(pb::Request::NoteFault::INJECTED, id);
   if (!injector_.is_in_force(id)) active_.erase(id);
 }

@@ -27,6 +27,7 @@ class SimulatedFaults {
     fault::Order order;  // Its selector is replaced by the nodes that it has hit.
     std::string by;
     sim::Hit hit;
+    fault::Order numbered;  // It has default names, which stay valid after an eviction.
   };
 
   json::object inject(const fault::Order& order, const std::string& by);

@@ -21,11 +21,6 @@ using std::chrono::milliseconds;
 constexpr Duration kHeldLease = 3 * kSecond;
 constexpr Duration kRenewal = kSecond;
 
-FaultInjector injector(Context& context, const std::string& by = "") {
-  std::random_device device;
-  return FaultInjector(context.client(), by, (std::uint64_t{device()} << 32) | device());
-}
-
 // Most faults name no network, and then need no answer from the cluster.
 ClusterNames names_for(Context& context, const std::vector<std::string>& words) {
   const auto names_network = [](const std::string& word) {
@@ -89,34 +84,18 @@ Column performer_column() {
           }};
 }
 
-void show_fault(Context& context, const InjectedFault& fault, const std::string& by) {
-  const ClusterNames names = context.names();
-  json::array hits;
-  for (const FaultPart& part : fault.parts) {
-    hits.push_back(
-        json::object{{"node", part.performer(names)},
-                     {"order", fault::with_own_names(fault::to_text(part.order), names)}});
-  }
-  const std::string line = fault::to_text(fault.order);
-  if (context.json()) {
-    context.output().data(json::object{{"id", fault.id},
-                                       {"order", line},
-                                       {"by", by},
-                                       {"lease_ms", fault.order.lease / kMillisecond},
-                                       {"weakened", fault.weakened},
-                                       {"is_over", fault::is_over_at_once(*fault.order.kind)},
-                                       {"hits", std::move(hits)}});
-    return;
-  }
+void show_fault(Context& context, const control::InjectedFault& fault, const std::string& by) {
+  const json::object row = injection_row(fault, by, context.names());
+  if (context.json()) return context.output().data(row);
   const bool is_over = fault::is_over_at_once(*fault.order.kind);
   const std::time_t until = std::time(nullptr) + fault.order.lease / kSecond;
   const auto lease_ms = static_cast<std::uint64_t>(fault.order.lease / kMillisecond);
   const std::string end = context.description().is_virtual
                               ? ", for " + show_duration_ms(lease_ms) + " of virtual time"
                               : ", until " + time_text(until);
-  context.output().line("fault " + std::to_string(fault.id) + ": " + line +
+  context.output().line("fault " + std::to_string(fault.id) + ": " + fault::to_text(fault.order) +
                         (is_over ? ", done" : end));
-  for (const json::value& hit : hits) {
+  for (const json::value& hit : array_in(row, "hits")) {
     context.output().line("  " + performer_column().text(hit.as_object()) +
                           " performs: " + text_in(hit.as_object(), "order"));
   }
@@ -127,7 +106,8 @@ void show_fault(Context& context, const InjectedFault& fault, const std::string&
 }
 
 // Until the whole time is over, or the fault is healed, or this process ends.
-void hold(ClusterClock& clock, FaultInjector& faults, const InjectedFault& fault, Duration whole) {
+void hold(ClusterClock& clock, control::Faults& faults, const control::InjectedFault& fault,
+          Duration whole) {
   Duration rest = whole;
   while (rest > kHeldLease) {
     clock.sleep(std::chrono::nanoseconds(kRenewal));
@@ -142,12 +122,12 @@ int inject(Context& context, const Arguments& arguments) {
   const Duration whole = order.lease;
   const bool is_held = arguments.flag("--hold");
   if (is_held) order.lease = std::min(whole, kHeldLease);
-  FaultInjector faults = injector(context, arguments.text("--by"));
-  InjectedFault fault = faults.inject(order);
+  const auto faults = faults_of(context.client(), arguments.text("--by"), std::random_device()());
+  control::InjectedFault fault = faults->inject(order);
   fault.order.lease = whole;
   show_fault(context, fault, arguments.text("--by"));
   if (is_held && !fault::is_over_at_once(*order.kind)) {
-    hold(context.client().clock(), faults, fault, whole);
+    hold(context.client().clock(), *faults, fault, whole);
   }
   return 0;
 }
@@ -165,7 +145,7 @@ Listing fault_listing(const json::array& rows, const std::string& if_none) {
 Verb fault_list_verb() {
   Verb verb = list_verb("fault list", "List the active faults", fault_listing({}, ""), nullptr);
   verb.run = [](Context& context, const Arguments& arguments) {
-    const json::array rows = injector(context).list();
+    const json::array rows = fault_rows(faults_of(context.client())->list(), context.names());
     print_list(context, arguments, fault_listing(rows, "No fault is active."), rows);
     return 0;
   };
@@ -180,7 +160,7 @@ int heal(Context& context, const Arguments& arguments) {
   }
   std::optional<std::uint64_t> id;
   if (!all) id = arguments.count("ID", 1, std::uint64_t{1} << 32);
-  const json::array healed = injector(context).heal(id);
+  const json::array healed = fault_rows(faults_of(context.client())->heal(id), context.names());
   if (!context.json() && !healed.empty()) context.output().message("Healed:");
   print_list(context, {}, fault_listing(healed, "No fault was active."), healed);
   return 0;

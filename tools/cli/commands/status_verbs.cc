@@ -19,7 +19,7 @@ constexpr std::chrono::milliseconds kWatchPause{500};
 
 void add_active_faults(Client& client, json::object& status) {
   try {
-    status["faults"] = FaultInjector(client, "failsim status", 0).list();
+    status["faults"] = fault_rows(faults_of(client)->list(), client.directory().names());
   } catch (const Failure& failure) {
     // A cluster that was started with --no-faults refuses the request. A node that does not
     // respond is reported as a problem of its own.

@@ -11,7 +11,7 @@ namespace failsim::cli {
 
 Result<ScenarioFaults::Id> ScenarioFaults::begin(const fault::Order& order) {
   try {
-    return injector_.inject(order).id;
+    return injector_->inject(order).id;
   } catch (const Failure& failure) {
     return failure.error;
   }
@@ -20,34 +20,30 @@ Result<ScenarioFaults::Id> ScenarioFaults::begin(const fault::Order& order) {
 // Without a supervisor there are no faults, because `down` has ended them.
 void ScenarioFaults::end(Id id) {
   try {
-    if (client_.directory().supervised()) injector_.heal(id);
+    if (client_.directory().supervised()) injector_->heal(id);
   } catch (const Failure& failure) {
     if (failure.error.code != Code::kNotFound) throw;  // Otherwise, the fault has expired.
   }
 }
 
 void ScenarioFaults::end_all() {
-  if (client_.directory().supervised()) injector_.heal(std::nullopt);
+  if (client_.directory().supervised()) injector_->heal(std::nullopt);
 }
 
-json::array ScenarioFaults::rows() {
-  return client_.directory().supervised() ? injector_.list() : json::array();
+std::vector<control::ActiveFault> ScenarioFaults::rows() {
+  return client_.directory().supervised() ? injector_->list() : std::vector<control::ActiveFault>();
 }
 
 bool ScenarioFaults::lasts(Id id) {
-  return std::ranges::any_of(
-      rows(), [id](const json::value& row) { return row.at("id").to_number<Id>() == id; });
+  return std::ranges::count(rows(), id, &control::ActiveFault::id) != 0;
 }
 
 std::map<ScenarioFaults::Id, ScenarioFaults::Targets> ScenarioFaults::active() {
   const ClusterNames names = client_.directory().names();
   std::map<Id, Targets> faults;
-  for (const json::value& row : rows()) {
-    Targets& targets = faults[row.at("id").to_number<Id>()];
-    // A fault on a renamed network cannot be parsed with these names. It gets no nodes, and is
-    // healed.
-    const Result<fault::Order> order = fault::parse_order(plain(row.at("order")), names);
-    const fault::Selector on = order ? order.value().on : fault::Selector();
+  for (const control::ActiveFault& row : rows()) {
+    Targets& targets = faults[row.id];
+    const fault::Selector& on = row.order.on;
     if (!on.is_link) targets.resize(1);
     for (const std::string& from : on.from.names) {
       if (!on.is_link) targets.front().push_back(names.find_node(from));

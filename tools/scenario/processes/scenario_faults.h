@@ -15,7 +15,7 @@ class ScenarioFaults final : public scenario::Faults {
  public:
   ScenarioFaults(Client client, const scenario::Scenario& scenario)
       : client_(std::move(client)),
-        injector_(client_, "scenario " + shortened(scenario.name), scenario.seed) {}
+        injector_(faults_of(client_, "scenario " + shortened(scenario.name), scenario.seed)) {}
 
  private:
   Result<Id> begin(const fault::Order& order) override;
@@ -26,10 +26,10 @@ class ScenarioFaults final : public scenario::Faults {
   std::function<bool()> strike_detector(const fault::Order& order, Id id) override;
 
   // Returns one row for each fault and each process that applies a part of it.
-  json::array rows();
+  std::vector<control::ActiveFault> rows();
 
   Client client_;
-  FaultInjector injector_;
+  const std::unique_ptr<control::Faults> injector_;
 };
 
 }  // namespace failsim::cli

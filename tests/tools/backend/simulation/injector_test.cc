@@ -352,7 +352,8 @@ TEST_F(InjectorStory, SurvivableLeavesAQuorum) {
   done("kill all survivable for=20s");
   EXPECT_EQ(running(), 2u);
   ASSERT_EQ(injector().list().size(), 1u);
-  EXPECT_NE(injector().list().front().weakened.find("1 instead of 3"), std::string::npos);
+  EXPECT_NE(injector().list().front().weakened.find("node-2, node-3 are spared"),
+            std::string::npos);
   EXPECT_EQ(refused("freeze majority survivable"), Code::kInvalidState);
   EXPECT_EQ(refused("isolate leader survivable"), Code::kInvalidState);
   expect_whole();

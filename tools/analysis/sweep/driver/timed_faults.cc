@@ -11,8 +11,6 @@
 namespace failsim::cli::sweep {
 namespace {
 
-constexpr const char* kTimedFaultInjector = "failsim run";
-
 template <typename Value>
 Value valid_in_fault_option(Result<Value> parsed) {
   if (!parsed) fail_usage("--fault: " + parsed.error().message, parsed.error().next);
@@ -48,7 +46,7 @@ TimedFault parse_timed_fault(const std::string& text) {
 }
 
 void check_timed_fault(Client& client, const TimedFault& fault) {
-  FaultInjector(client, kTimedFaultInjector, 0).check(timed_order(client, fault));
+  faults_of(client)->check(timed_order(client, fault));
 }
 
 TimedFaults::TimedFaults(const Client& client, RunClock& clock,
@@ -67,9 +65,7 @@ TimedFaults::TimedFaults(const Client& client, RunClock& clock,
 void TimedFaults::inject(Planned& planned) {
   planned.time_ns = clock_.now().count();
   try {
-    planned.id = FaultInjector(client_, kTimedFaultInjector, 0)
-                     .inject(timed_order(client_, planned.fault))
-                     .id;
+    planned.id = faults_of(client_, "failsim run")->inject(timed_order(client_, planned.fault)).id;
   } catch (const Failure& failure) {
     planned.obstacle = failure.error.message;
   }
@@ -90,7 +86,7 @@ void TimedFaults::finish(Run& run) {
     run.timeline.insert(
         later, {planned.time_ns, last_event, "fault", planned.fault.line, 1, {}, planned.time_ns});
     try {
-      FaultInjector(client_, kTimedFaultInjector, 0).heal(planned.id);
+      faults_of(client_)->heal(planned.id);
       run.healed_faults.push_back(planned.fault.line);
     } catch (const Failure& failure) {
       if (failure.exit != kExitNotFound) throw;  // A fault that has expired is not found.

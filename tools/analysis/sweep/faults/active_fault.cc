@@ -4,19 +4,11 @@
 #include <utility>
 
 #include "tools/backend/client/computers.h"
-#include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/node_commands.h"
 
 namespace failsim::cli::sweep {
-namespace {
-
-FaultInjector injector_of_sweep(Client& client) {
-  return {client, "failsim fault sweep", 0};
-}
-
-}  // namespace
 
 std::chrono::milliseconds ActiveFault::length() const {
   const FaultLength& own = step_.fault->length;
@@ -44,7 +36,7 @@ std::uint64_t ActiveFault::inject(const std::string& line) {
   if (!parsed) fail(parsed.error());
   fault::Order order = parsed.take();
   order.lease = std::chrono::nanoseconds(kInjectedFor).count();
-  adopt(injector_of_sweep(context_.client).inject(order).id);
+  adopt(faults_of(context_.client, "failsim fault sweep")->inject(order).id);
   return ids_.back();
 }
 
@@ -100,13 +92,9 @@ void ActiveFault::watch(const std::function<bool()>& is_done) const {
   }));
 }
 
-json::array ActiveFault::supervised_faults() const {
-  return command_supervisor(directory(), {{"command", "fault-list"}}).at("faults").as_array();
-}
-
 bool ActiveFault::has_fired(std::uint64_t failpoint) const {
-  return std::ranges::any_of(supervised_faults(), [failpoint](const json::value& row) {
-    return row.at("id") == failpoint && row.at("performed") != 0;
+  return std::ranges::any_of(supervised_faults(directory()), [failpoint](const auto& fault) {
+    return fault.id == failpoint && fault.counts.value().performed != 0;
   });
 }
 
@@ -129,12 +117,8 @@ bool has_open_task(Client& client) {
 }
 
 void heal_cluster_fault(Client& client, std::uint64_t id) {
-  // The injector also asks every node, which only the faults that nodes perform need.
-  const json::object answer =
-      command_supervisor(client.directory(), {{"command", "fault-heal"}, {"id", id}});
-  if (!answer.at("faults").as_array().empty()) return;
   try {
-    injector_of_sweep(client).heal(id);
+    faults_of(client)->heal(id);
   } catch (const Failure& failure) {
     if (failure.error.code != Code::kNotFound) throw;
   }

@@ -87,8 +87,6 @@ class ActiveFault {
   void after(std::chrono::nanoseconds delay, std::function<void()> callback) const;
   // Calls `is_done` whenever the cluster may have changed, until it returns true.
   void watch(const std::function<bool()>& is_done) const;
-  // Returns the rows of the faults that the supervisor performs.
-  json::array supervised_faults() const;
   bool has_fired(std::uint64_t failpoint) const;
   const ClusterDirectory& directory() const { return context_.client.directory(); }
 

@@ -8,6 +8,7 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/rest.h"
 
@@ -154,13 +155,10 @@ class DeathDuring final : public NodeDeath {
  private:
   // The supervisor lists a node that a failpoint has killed as a fault of its own.
   bool notice_death() {
-    for (const json::value& row : supervised_faults()) {
-      const auto id = row.at("id").to_number<std::uint64_t>();
-      if (row.at("by") != "failpoint" || id < *failpoint_) continue;
-      const ClusterNames names = directory().names();
-      const fault::Order order = fault::parse_order(plain(row.at("order")), names).value();
-      adopt(id);
-      have_died({names.canonical(order.on.from.names.front())});
+    for (const control::ActiveFault& fault : supervised_faults(directory())) {
+      if (fault.by != "failpoint" || fault.id < *failpoint_) continue;
+      adopt(fault.id);
+      have_died({fault.order.on.from.names.front()});
       restart_later();
       return true;
     }

@@ -5,10 +5,9 @@
 #include <poll.h>
 
 #include "cluster/base/unicode.h"
-#include "cluster/fault/order.h"
 #include "node/model/records/classes/scheduled_task.h"
 #include "tools/backend/client/computers.h"
-#include "tools/backend/client/control.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/computer_records.h"
 #include "tools/windows/gateway/accounts.h"
@@ -42,10 +41,8 @@ bool claim_boot(const cli::ClusterDirectory& directory, const cli::NodeProcess& 
 
 bool is_struck_by_fault(const cli::ClusterDirectory& directory, NodeId node) {
   const ClusterNames names = directory.names();
-  const json::object listed = cli::command_supervisor(directory, {{"command", "fault-list"}});
-  return std::ranges::any_of(cli::array_in(listed, "faults"), [&](const json::value& row) {
-    const fault::Order order = fault::parse_order(cli::plain(row.at("order")), names).value();
-    return std::ranges::any_of(order.on.from.names, [&](const std::string& name) {
+  return std::ranges::any_of(cli::supervised_faults(directory), [&](const auto& fault) {
+    return std::ranges::any_of(fault.order.on.from.names, [&](const std::string& name) {
       return names.find_node(name) == node;
     });
   });

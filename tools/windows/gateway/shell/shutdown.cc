@@ -4,7 +4,7 @@
 #include <set>
 
 #include "tools/backend/client/computers.h"
-#include "tools/backend/client/control.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/base/spawn.h"
 
@@ -28,7 +28,7 @@ bool is_power_command(const json::array& words) {
 // The supervisor is asked, because it answers even if no node is running.
 void require_faults_enabled(const cli::ClusterDirectory& directory) {
   try {
-    cli::command_supervisor(directory, {{"command", "fault-list"}});
+    cli::supervised_faults(directory);
   } catch (const cli::Failure& failure) {
     if (failure.error.code != Code::kInvalidState) throw;
     cli::fail(
