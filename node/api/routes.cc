@@ -286,7 +286,7 @@ constexpr HttpRoute kRoutes[] = {
      kBreaks},
     {"healFaults", "DELETE", "/v1/faults", "heal all faults", "", "", "Fault[]", "/v1/faults",
      kBreaks},
-    // node/page/control_routes.cc serves these. Remote clients have cmdlets instead.
+    // The control endpoint serves these. Remote clients have cmdlets instead.
     {"killNode", "POST", "/v1/nodes/{node}/kill", "kill the process of a node", "", "",
      "NodeProcess", "", kBreaks, kLocal},
     {"stopNode", "POST", "/v1/nodes/{node}/stop", "drain a node, and stop its process", "",

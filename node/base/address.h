@@ -7,6 +7,9 @@
 
 namespace failsim::node {
 
+// The control endpoint has this number in the subnet of its cluster.
+inline constexpr char kControlHost[] = ".253";
+
 struct Endpoint {
   std::string address;  // of IPv4 or IPv6
   std::uint16_t port = 0;

@@ -8,7 +8,6 @@
 
 #include <dirent.h>
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -47,13 +46,6 @@ inline void close_descriptors_from(int lowest) {
   constexpr long kCloseRange = 436;  // Linux has this call from version 5.9 on.
   if (::syscall(kCloseRange, lowest, ~0U, 0) == 0) return;
   for_each_descriptor(lowest, [](int descriptor) { ::close(descriptor); });
-}
-
-// Like posix_spawn_file_actions_addclosefrom_np, for the descriptors that are open now.
-inline void close_descriptors_from(int lowest, posix_spawn_file_actions_t& in_child) {
-  for_each_descriptor(lowest, [&in_child](int descriptor) {
-    ::posix_spawn_file_actions_addclose(&in_child, descriptor);
-  });
 }
 
 }  // namespace failsim

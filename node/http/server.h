@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -37,6 +38,7 @@ class HttpStream;
 // Who asked; gone when nobody waits for the answer any more.
 struct Asker {
   bool is_gone = false;
+  std::stop_source departure;  // It tells other threads and callbacks the same.
 };
 
 struct HttpRequest {

@@ -354,7 +354,10 @@ void HttpSession::close() {
 }
 
 void HttpSession::leave() {
-  if (asker_ != nullptr) asker_->is_gone = true;
+  if (asker_ != nullptr) {
+    asker_->is_gone = true;
+    asker_->departure.request_stop();
+  }
   if (!std::exchange(has_left_, true)) --shared_->connections;
 }
 

@@ -15,6 +15,7 @@ add_custom_command(
 add_library(dashboard STATIC
   ${embedded}
   commands.cc
+  control_client.cc
   control_routes.cc
   dashboard.cc
   feed.cc
@@ -24,5 +25,5 @@ add_library(dashboard STATIC
   stream_view.cc
   tickets.cc)
 # It is made of the interface, and the runtime serves it; both are in node_lib.
-target_link_libraries(dashboard PUBLIC node_lib PRIVATE web_socket)
+target_link_libraries(dashboard PUBLIC node_lib PRIVATE http_client web_socket)
 target_link_libraries(node_lib PRIVATE dashboard)

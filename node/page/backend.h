@@ -24,7 +24,7 @@ class DashboardBackend {
   virtual boost::json::value faults() = 0;
 
   // Runs a command. `words` must be accepted by effect_of().
-  virtual void run(const Words& words, Commands::Done done) = 0;
+  virtual void run(const Words& words, CommandDone done) = 0;
   virtual void write_scenario(std::function<void(Result<std::string>)> done) = 0;
 };
 

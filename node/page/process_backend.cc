@@ -1,42 +1,27 @@
 #include "node/page/process_backend.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <filesystem>
-#include <sstream>
 
 #include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 
-#include "node/base/log.h"
 #include "node/page/stream_view.h"
-#include "storage/posix_file.h"
 
 namespace failsim::node {
 namespace {
 
-namespace fs = std::filesystem;
+namespace json = boost::json;
 
 constexpr std::chrono::seconds kListFaultsEvery{1};
-constexpr std::chrono::seconds kListFaultsInCalmEvery{30};  // each list costs a process
+constexpr std::chrono::seconds kListFaultsInCalmEvery{30};  // Each list asks every node.
 
-// What `scenario record` had to leave out, or found in its trial run, as comments of YAML.
-std::string remarks_in(const std::string& messages) {
-  std::string comments;
-  std::istringstream lines(messages);
-  for (std::string line; std::getline(lines, line);) {
-    if (line.starts_with("failsim: ")) comments += "# " + line + "\n";
-  }
-  return comments;
+Error error_in_response(const HttpResponse& response) {
+  const json::value error = json::parse(response.body.text()).at("error");
+  return {static_cast<Code>(error.at("code").to_number<std::uint32_t>()),
+          std::string(error.at("message").as_string()), std::string(error.at("next").as_string())};
 }
 
 }  // namespace
-
-ProcessBackend::ProcessBackend(NodeService& node, const ControlConfig& config)
-    : node_(node),
-      node_directory_(config.commands.directory + "/" + node_name(node.self())),
-      may_break_(config.may_break),
-      is_virtual_(config.is_virtual),
-      commands_(config.commands) {}
 
 boost::json::object ProcessBackend::describe() const {
   return {{"world", is_virtual_ ? "virtual" : "processes"},
@@ -69,34 +54,35 @@ bool ProcessBackend::has_news_of_faults() {
 void ProcessBackend::list_faults() {
   is_listing_ = true;
   listed_at_ = Clock::now();
-  commands_.run({"fault", "list", "--output", "json"}, [this](const Printed& printed) {
+  control_.forward({"GET", "/v1/faults", "", ""}, [this](const HttpResponse& response) {
     is_listing_ = false;
-    boost::system::error_code failure;
-    faults_ = boost::json::parse(printed.output, failure);
-    faults_error_ = failure ? "The active faults cannot be listed: " + printed.messages : "";
+    const bool is_listed = response.status == 200;
+    faults_ = is_listed ? json::parse(response.body.text()) : nullptr;
+    faults_error_ =
+        is_listed ? ""
+                  : "The active faults cannot be listed: " + error_in_response(response).message;
   });
 }
 
-void ProcessBackend::run(const Words& words, Commands::Done done) {
-  commands_.run(words, [this, done = std::move(done)](const Printed& printed) {
-    listed_at_ = {};
-    done(printed);
-  });
+void ProcessBackend::run(const Words& words, CommandDone done) {
+  const json::object body = {{"words", json::array(words.begin(), words.end())}};
+  control_.forward(
+      {"POST", "/v1/commands", "", json::serialize(body)},
+      [this, done = std::move(done)](const HttpResponse& response) {
+        listed_at_ = {};
+        if (response.status != 200) return done(printed_of(error_in_response(response)));
+        const json::value printed = json::parse(response.body.text());
+        done({printed.at("exit").to_number<int>(), std::string(printed.at("output").as_string()),
+              std::string(printed.at("messages").as_string())});
+      });
 }
 
 void ProcessBackend::write_scenario(std::function<void(Result<std::string>)> done) {
-  std::string folder = node_directory_ + "/scenario-XXXXXX";
-  if (::mkdtemp(folder.data()) == nullptr) return done(system_error("create", folder));
-  commands_.run({"scenario", "record", folder + "/saved"}, [folder, done](const Printed& printed) {
-    const auto text = read_file(folder + "/saved/scenario.yaml");
-    std::error_code failure;
-    fs::remove_all(folder, failure);
-    if (failure)
-      log(Level::kWarning, "page: " + folder + " could not be removed: " + failure.message());
-    if (!text) return done(text.error());
-    if (!text.value()) return done(Error{Code::kInvalidState, printed.messages, ""});
-    done(remarks_in(printed.messages) + *text.value());
-  });
+  control_.forward({"GET", kForwardedScenario, "", ""},
+                   [done = std::move(done)](const HttpResponse& response) {
+                     if (response.status != 200) return done(error_in_response(response));
+                     done(response.body.text());
+                   });
 }
 
 }  // namespace failsim::node

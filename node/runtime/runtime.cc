@@ -23,6 +23,7 @@
 #include "node/base/log.h"
 #include "node/base/strike_mark.h"
 #include "node/base/timer.h"
+#include "node/page/control_routes.h"
 #include "node/page/own_faults.h"
 #include "node/page/process_backend.h"
 #include "node/runtime/node_files.h"
@@ -325,14 +326,14 @@ std::optional<Error> Runtime::open_hypervisor() {
 
 std::optional<Error> Runtime::open_api() {
   api_ = std::make_unique<Api>(*this);
-  const ControlConfig control{{command_line_program(), directory_above(config_.directory),
-                               network_of_launcher(), std::bind_front(&Runtime::call_after, this)},
-                              faults_ != nullptr};
-  backend_ = std::make_unique<ProcessBackend>(*this, control);
+  const std::string address = node_of(addresses_, self_).address();
+  control_endpoint_.emplace(
+      io_, ControlClient::Config{address, kApiPort, config_.secret, network_of_launcher()});
+  backend_ = std::make_unique<ProcessBackend>(*this, *control_endpoint_, faults_ != nullptr, false);
   dashboard_ = std::make_unique<Dashboard>(*api_, *this, *backend_, config_.secret);
   HttpServerConfig config;
   config.admits = std::bind_front(&Dashboard::admits, dashboard_.get());
-  config.address = node_of(addresses_, self_).address();
+  config.address = address;
   config.port = kApiPort;
   config.listener = config_.api_socket;
   config.token = config_.token;
@@ -340,7 +341,8 @@ std::optional<Error> Runtime::open_api() {
   HttpHandler handler = [this](const HttpRequest& request, Respond respond) {
     dashboard_->handle(request, std::move(respond));
   };
-  handler = with_own_faults(handler, with_control_routes(handler, control));
+  const HttpHandler forward = std::bind_front(&ControlClient::forward, &*control_endpoint_);
+  handler = with_own_faults(handler, with_control_routes(handler, forward, faults_ != nullptr));
   if (faults_ != nullptr) {
     handler = with_scripted_answers(std::move(handler), *config_.failpoints, *this);
   }

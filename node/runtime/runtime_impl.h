@@ -22,6 +22,7 @@
 #include "node/journal/program_files.h"
 #include "node/journal/record_journal.h"
 #include "node/loop/member_loop.h"
+#include "node/page/control_client.h"
 #include "node/page/dashboard.h"
 #include "node/runtime/guest_feed.h"
 #include "node/runtime/initial_heartbeats.h"
@@ -157,6 +158,7 @@ class Runtime final : public NodeService, private ControlledService {
   std::unique_ptr<HeartbeatSocket> heartbeats_;
   InitialHeartbeats first_beats_;
   std::unique_ptr<Api> api_;
+  std::optional<ControlClient> control_endpoint_;
   std::unique_ptr<DashboardBackend> backend_;
   std::unique_ptr<Dashboard> dashboard_;
   std::unique_ptr<HttpServer> http_;

@@ -1,4 +1,5 @@
 // The control endpoint and the command line, which must behave alike on both backends.
+#include <boost/asio/io_context.hpp>
 #include <boost/json/serialize.hpp>
 
 #include "tests/e2e/running_cluster.h"
@@ -105,6 +106,50 @@ TEST_P(BothBackends, ARepeatedControlRequestIsPerformedOnce) {
   const std::string first = send("POST", "/v1/faults", fault, "test:1").body;
   EXPECT_EQ(send("POST", "/v1/faults", fault, "test:1").body, first);
   EXPECT_EQ(array("fault list").size(), 1U);
+}
+
+TEST_P(BothBackends, WaitsHaveALimitOfTheirOwnAndEndWithTheirClients) {
+  start("-n 1");
+  address_ = description().node_address(1);
+  const cli::HttpRequest endless{"POST",
+                                 address_,
+                                 cli::kApiPort,
+                                 "/v1/wait",
+                                 cluster().secret(),
+                                 "",
+                                 R"({"condition": "not cluster.quorum", "timeout_ms": 3600000000})",
+                                 std::chrono::seconds(90)};
+  boost::asio::io_context io;
+  std::vector<unsigned> statuses;
+  std::vector<std::function<void()>> disconnects(65);
+  for (auto& disconnect : disconnects) {
+    disconnect = cli::begin_exchange(
+        io, endless, [&](const cli::HttpAnswer& answer) { statuses.push_back(answer.status); });
+  }
+  while (statuses.empty()) io.run_one();
+  EXPECT_EQ(statuses.front(), http_status(Code::kClusterBusy));
+  succeed("GET", "/v1/snapshots");
+  for (const auto& disconnect : disconnects) disconnect();
+  EXPECT_TRUE(poll_until_true([this] {
+    return send("POST", "/v1/wait", {{"condition", "cluster.quorum"}}).status == 200;
+  }));
+}
+
+TEST_P(BothBackends, AForwardedActionOutlivesItsNode) {
+  start();
+  create_web();
+  address_ = description().node_address(1);
+  const json::array words = {"explain", "quorum"};
+  EXPECT_EQ(succeed("POST", "/v1/commands", {{"words", words}}).at("exit"), 0);
+  EXPECT_NE(send("GET", "/v1/scenario").body.find("web"), std::string::npos);
+  EXPECT_EQ(send("GET", "/v1/snapshots?%").status, 400U);
+  const json::value incarnation = object("node show node-1").at("incarnation");
+  EXPECT_EQ(send("POST", "/v1/nodes/node-1/restart", {}, "test:1").transport,
+            cli::Transport::kBroken);
+  address_.clear();
+  const cli::HttpAnswer repeated = send("POST", "/v1/nodes/node-1/restart", {}, "test:1");
+  EXPECT_EQ(cli::parse_object(repeated.body).value().at("node"), "node-1") << repeated.body;
+  EXPECT_NE(object("node show node-1").at("incarnation"), incarnation);
 }
 
 TEST_P(BothBackends, TheControlEndpointHasTheGuardsOfANode) {

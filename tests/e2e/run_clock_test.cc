@@ -20,6 +20,7 @@
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/operations/snapshot.h"
 #include "tools/backend/virtual/virtual_backend.h"
+#include "tools/scenario/wait_command.h"
 
 namespace failsim::test {
 namespace {
@@ -36,6 +37,7 @@ class RunClockTest : public ClusterTest {
 
   void launch(bool is_virtual, const std::string& setup = "true") {
     cli::LaunchOptions options{cluster(), {}};
+    options.serve_wait = cli::serve_wait;
     options.birth.name = "clock";
     options.birth.seed = 1;
     options.birth.is_virtual = is_virtual;

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A reminder, not a regime: the pure code names nothing that would tie a run to a clock, a thread, a
-# hash order or a rounding mode, and each layer includes only what is below it.
+# hash order or a rounding mode, each layer includes only what is below it, and one function executes
+# other programs.
 #
 #   lint.sh SOURCE_DIR
 #
@@ -34,6 +35,10 @@ forbidden=(
   '\bboost/[^j]'                    # Boost.JSON is the only part of Boost that just computes
   '\brocksdb/'
 )
+
+# Only execute() in this file may use these. node/ cannot include it, and so starts no program.
+executor=tools/base/spawn.cc
+executing='\b(exec[lv]p?e?|fexecve|execveat|SYS_execve(at)?|posix_spawnp?|popen)\b|(std|\W)::system\b|(?<![\w.>:])system\(|boost/process'
 
 # layer: what its quoted includes may begin with; both are patterns
 layers=(
@@ -114,6 +119,9 @@ findings=$(
   exceptions=$(IFS='|'; echo "^(${not_pure[*]}):")
   matching -E "$pure_code" <<<"$code" | matching -vE "$exceptions" |
     matching -P "\t.*?($pattern)" | sed 's|:\t|: not in pure code: |'
+
+  matching -P "\t.*?($executing)" <<<"$code" | matching -v "^$executor:" |
+    sed "s|:\t|: only $executor may execute a program: |"
 
   includes=$(matching -F include <<<"$code")
   for layer in "${layers[@]}"; do

@@ -62,3 +62,22 @@ expect 4 "an include from a folder of the core that is above"
 
 echo '#include "node/api/routes.h"' >"$tree/node/http/a.h"
 expect 5 "an include from a folder of the node that is above"
+
+rm -r "${tree:?}"/*
+mkdir -p "$tree"/{node/page,tools/{base,cli}}
+cat >"$tree/tools/base/spawn.cc" <<'CODE'
+::execv(path, words);
+execvpe(path, words, variables);
+::execl(path, path, nullptr);
+::posix_spawnp(&child, path, nullptr, nullptr, words, environ);
+std::system("failsim");
+system("failsim");
+::popen("failsim", "r");
+execute(words); queue.executed(); computer.system(); operating_system(); boost::system::error_code e;
+CODE
+expect 0 "the file that executes programs"
+cp "$tree/tools/base/spawn.cc" "$tree/tools/cli/a.cc"
+expect 7 "programs that another tool executes"
+mv "$tree/tools/cli/a.cc" "$tree/node/page/a.cc"
+echo '#include "tools/base/spawn.h"' >"$tree/node/a.h"
+expect 8 "programs that a node executes"

@@ -1,8 +1,8 @@
 add_library(prepared_state STATIC prepared_state.cc)
 target_link_libraries(prepared_state PUBLIC cluster storage)
 
-add_library(control_endpoint STATIC control_endpoint.cc node_proxy.cc)
-target_link_libraries(control_endpoint PUBLIC cluster_client PRIVATE dashboard)
+add_library(control_endpoint STATIC command_runner.cc control_endpoint.cc control_operations.cc node_proxy.cc)
+target_link_libraries(control_endpoint PUBLIC cluster_client PRIVATE dashboard launcher)
 
 # The supervisor, the operations on a running cluster, and the backend of real processes.
 add_library(launcher STATIC

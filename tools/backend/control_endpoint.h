@@ -1,21 +1,21 @@
 // The control endpoint: one address of a cluster that outlives every node and every reset.
 //
-// It serves the routes of node/page/control_routes.h itself, and passes all other requests to a
-// node that has quorum, or else to any node that responds. It has the token, the limits and the
-// header checks of a node. It runs on a thread of its own, and is only a client of the backend.
+// It performs the control routes (control_operations.h), each on a thread of its own, and starts
+// the command line only for POST /v1/commands and for the dashboard's scenario. It passes all other
+// requests to a node that has quorum, or else to any node that responds. It has the token, the
+// limits and the header checks of a node, and is only a client of the backend.
 #pragma once
 
 #include <memory>
 
-#include "tools/backend/client/directory.h"
+#include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
 
 class ControlEndpoint {
  public:
   // Throws a Failure if the address cannot be used.
-  ControlEndpoint(const ClusterDirectory& directory, const ClusterDescription& description,
-                  bool may_break);
+  explicit ControlEndpoint(const SupervisorOptions& options);
   ~ControlEndpoint();
   ControlEndpoint(const ControlEndpoint&) = delete;
   ControlEndpoint& operator=(const ControlEndpoint&) = delete;

@@ -202,6 +202,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.start_time_ns = options.birth.start_time_ns;
   supervisor.ready_file = options.ready_file;
   supervisor.make_backend = options.make_backend;
+  supervisor.serve_wait = options.serve_wait;
   return supervisor;
 }
 

@@ -7,6 +7,7 @@
 #include "node/base/address.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/directory.h"
+#include "tools/backend/control_operations.h"
 #include "tools/backend/gateway.h"
 #include "tools/backend/processes/processes_backend.h"
 
@@ -33,6 +34,7 @@ struct LaunchOptions {
   fs::path ready_file = {};  // there while the cluster is ready; absolute, or empty
   bool intercepts = false;   // the nodes show their requests to a fault sweep
   MakeBackend make_backend = make_processes_backend;
+  ServeWait serve_wait = nullptr;  // Without it, the control endpoint refuses POST /v1/wait.
   // The cluster stops when this process exits, and is deleted if this launch created it (tie.h).
   std::optional<ProcessMark> exit_with = std::nullopt;
 };

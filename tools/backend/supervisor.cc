@@ -460,7 +460,7 @@ int supervise(SupervisorOptions options) {
   // Blocked before any thread exists, so that no thread ever takes one.
   ::sigprocmask(SIG_BLOCK, &caught, nullptr);
   ::signal(SIGPIPE, SIG_IGN);
-  const ControlEndpoint control(options.directory, options.description, options.faults);
+  const ControlEndpoint control(options);
   while (true) {
     Supervisor supervisor(std::move(options));
     const int status = supervisor.run();

@@ -14,6 +14,7 @@
 #include "node/base/address.h"
 #include "tools/backend/backend.h"
 #include "tools/backend/client/directory.h"
+#include "tools/backend/control_operations.h"
 
 namespace failsim::cli {
 
@@ -30,6 +31,7 @@ struct SupervisorOptions {
   fs::path ready_file = {};                              // likewise
   bool intercepts = false;                               // likewise
   MakeBackend make_backend = nullptr;                    // likewise
+  ServeWait serve_wait = nullptr;                        // likewise
   std::optional<std::string> snapshot = std::nullopt;    // from which the files were just restored
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and

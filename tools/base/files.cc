@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/base/system_calls.h"
 #include "tools/base/draft.h"
 #include "tools/base/errors.h"
 
@@ -73,7 +74,7 @@ std::optional<std::string> read_own_file(const fs::path& path) {
 }
 
 void replace_file(const fs::path& path, std::string_view content) {
-  const fs::path draft = path.string() + ".new-" + std::to_string(::getpid());
+  const fs::path draft = path.string() + ".new-" + std::to_string(current_thread_id());
   remove_file(draft);  // of a process that was killed meanwhile and had the same number
   const int file =
       ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);

@@ -32,20 +32,15 @@ namespace {
   }
   // Asio does not open its sockets with close-on-exec.
   close_descriptors_from(place.listener >= 0 ? kInheritedListener + 1 : kInheritedListener);
-  sigset_t none;
-  sigemptyset(&none);
-  ::sigprocmask(SIG_SETMASK, &none, nullptr);
   ::signal(SIGPIPE, SIG_DFL);
-  ::execv(words[0], words);
+  execute(words);
   ::_exit(127);
 }
 
 // Without `input`, the child reads /dev/null. Returns -1 if it cannot be started.
 pid_t start_child(const std::vector<std::string>& command, int output, int input, Place place) {
   const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
+  const std::vector<char*> words = pointers_to(command);
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
   if (child == 0) become(words.data(), output, input < 0 ? nothing : input, place, parent);
@@ -53,7 +48,53 @@ pid_t start_child(const std::vector<std::string>& command, int output, int input
   return child;
 }
 
+// Sets `failure` to errno if the program cannot be executed. Unlike fork, vfork does not copy the
+// page tables of a large simulation, and it lets the child write to `failure`.
+// NOLINTBEGIN(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+pid_t fork_and_execute(char* const* words, char* const* environment, const ChildSetup& setup,
+                       volatile int& failure) {
+  const pid_t child = ::vfork();
+  if (child < 0) failure = errno;
+  if (child != 0) return child;
+  if (setup.has_own_session) ::setsid();
+  const int nothing = ::open("/dev/null", O_RDWR);
+  ::dup2(setup.output < 0 ? nothing : setup.output, STDOUT_FILENO);
+  ::dup2(setup.errors < 0 ? nothing : setup.errors, STDERR_FILENO);
+  ::dup2(nothing, STDIN_FILENO);
+  close_descriptors_from(STDERR_FILENO + 1);
+  execute(words, environment, Lookup::kAsInShell);
+  failure = errno;
+  ::_exit(127);
+}
+// NOLINTEND(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+
 }  // namespace
+
+void execute(char* const* words, char* const* environment, Lookup lookup) {
+  sigset_t none;
+  sigemptyset(&none);
+  ::pthread_sigmask(SIG_SETMASK, &none, nullptr);
+  (lookup == Lookup::kAsInShell ? ::execvpe : ::execve)(words[0], words, environment);
+}
+
+std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
+  std::vector<char*> pointers(texts.size() + 1);
+  for (std::size_t i = 0; i < texts.size(); ++i) pointers[i] = const_cast<char*>(texts[i].c_str());
+  return pointers;
+}
+
+Result<pid_t> start_program(const std::vector<std::string>& command, const ChildSetup& setup) {
+  std::vector<std::string> variables = setup.added_variables;  // The first of a name counts.
+  for (char** entry = environ; *entry != nullptr; ++entry) variables.emplace_back(*entry);
+  volatile int failure = 0;
+  const pid_t child =
+      fork_and_execute(pointers_to(command).data(), pointers_to(variables).data(), setup, failure);
+  if (failure == 0) return child;
+  if (child > 0) ::waitpid(child, nullptr, 0);
+  return Error{Code::kNoSystemResources,
+               "Starting " + command.front() + " failed: " + std::strerror(failure) + ".",
+               "Check that it is installed, and try again."};
+}
 
 pid_t spawn(const std::vector<std::string>& command, const fs::path& log, Place place, int input) {
   const int output = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -94,6 +135,13 @@ void run_to_end(const std::vector<std::string>& command, const std::string& what
   if (has_succeeded) return;
   while (!printed.empty() && printed.back() == '\n') printed.pop_back();
   fail(Code::kWriteFault, what + " failed: " + (printed.empty() ? command.front() : printed), next);
+}
+
+// A build has it beside this program, and a package in bin/.
+std::string command_line_program() {
+  const fs::path folder = fs::read_symlink("/proc/self/exe").parent_path();
+  const fs::path beside = folder / "failsim";
+  return fs::exists(beside) ? beside : folder.parent_path().parent_path() / "bin/failsim";
 }
 
 std::string describe_end(int status) {

@@ -1,15 +1,35 @@
-// Starting a child that cannot outlive its parent.
+// Starts other programs. Every program is executed by execute(), which tests/lint checks.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include <sys/types.h>
+#include <unistd.h>
 
 #include "cluster/base/error.h"
 #include "tools/base/files.h"
 
 namespace failsim::cli {
+
+enum class Lookup : bool { kExactPath, kAsInShell };
+
+// Replaces this process with the program `words[0]`, in which no signal is blocked. It returns only
+// on failure, with errno set. It is safe between fork and exec.
+void execute(char* const* words, char* const* environment = environ,
+             Lookup lookup = Lookup::kExactPath);
+// Returns a list for execute(), which points into `texts`.
+std::vector<char*> pointers_to(const std::vector<std::string>& texts);
+
+struct ChildSetup {
+  // These are descriptors. With -1, the stream is /dev/null.
+  int output = -1;
+  int errors = -1;
+  bool has_own_session = false;  // If it is set, Control-C does not reach the child.
+  std::vector<std::string> added_variables = {};  // Each is NAME=VALUE.
+};
+// Starts a child that can outlive this process, from any thread. The program is looked up in PATH,
+// and reads /dev/null. The caller has to reap the child.
+Result<pid_t> start_program(const std::vector<std::string>& command, const ChildSetup& setup);
 
 inline constexpr int kInheritedListener = 3;
 
@@ -40,6 +60,9 @@ Result<Finished> run_and_capture(const std::vector<std::string>& command, Place 
 // Failure's sentence, and `next` says what to do.
 void run_to_end(const std::vector<std::string>& command, const std::string& what,
                 const std::string& next);
+
+// Returns the path of `failsim` in this build or installation.
+std::string command_line_program();
 
 // "exited with status 74" or "was killed by signal 9", of a status of waitpid.
 std::string describe_end(int status);

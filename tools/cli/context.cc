@@ -57,11 +57,6 @@ bool is_interactive() {
          ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
 }
 
-bool is_name_byte(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
-         c == '_' || c == '-';
-}
-
 }  // namespace
 
 ClusterDirectory Context::directory() const {
@@ -131,20 +126,6 @@ void Context::confirm(const std::string& warning) {
 
 fs::path default_directory(const std::string& cluster_name) {
   return state_directory() / cluster_name;
-}
-
-void check_name(const std::string& what, const std::string& name) {
-  const std::string shown = "\"" + shortened(name) + "\" cannot be the name of a " + what;
-  const std::string next =
-      "Use at most 64 letters, digits, '.', '_' and '-', beginning with a letter or digit.";
-  if (name.empty()) fail_usage("A " + what + " needs a name that is not empty.", next);
-  if (name.size() > 64) fail_usage(shown + ": it is longer than 64 bytes.", next);
-  if (!std::all_of(name.begin(), name.end(), is_name_byte)) {
-    fail_usage(shown + ": it contains a character that is not allowed.", next);
-  }
-  if (name.front() == '.' || name.front() == '_' || name.front() == '-') {
-    fail_usage(shown + ": it begins with a punctuation mark.", next);
-  }
 }
 
 void check_vm_name(const std::string& name) {

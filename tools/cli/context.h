@@ -55,10 +55,7 @@ ClusterDescription description_of(const ClusterDirectory& chosen);
 // Where `up` keeps a cluster of this name unless --dir says otherwise.
 fs::path default_directory(const std::string& cluster_name);
 
-// Nothing but letters, digits, '.', '_' and '-', beginning with a letter or digit, at most 64
-// bytes; otherwise a usage error. `what` is "VM" or "cluster".
-void check_name(const std::string& what, const std::string& name);
-// The same, and no word of the command line: `migrate cancel` must not mean a VM.
+// Throws a usage error unless a VM may have this name. `migrate cancel` must not mean a VM.
 void check_vm_name(const std::string& name);
 
 }  // namespace failsim::cli

@@ -18,6 +18,7 @@
 #include "tools/backend/tie.h"
 #include "tools/cli/migration_account.h"
 #include "tools/cli/stored_vm.h"
+#include "tools/scenario/wait_command.h"
 
 namespace failsim::cli {
 namespace {
@@ -145,6 +146,7 @@ void Demo::require(bool holds, const std::string& claim) {
 
 std::string Demo::bring_up() {
   LaunchOptions options{directory_, {}};
+  options.serve_wait = serve_wait;
   options.birth.name = keep_ ? directory_.path().filename().string() : "demo";
   // A node is Down after 750 ms of silence, so that the story does not last.
   options.birth.properties = {"SameSubnetDelay=250", "SameSubnetThreshold=3"};

@@ -13,6 +13,7 @@
 #include "tools/backend/gateway.h"
 #include "tools/backend/virtual/virtual_backend.h"
 #include "tools/cli/import_option.h"
+#include "tools/scenario/wait_command.h"
 
 namespace failsim::cli {
 namespace {
@@ -140,6 +141,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
                                  ? default_directory(name)
                                  : fs::path(context.options().directory);
   LaunchOptions options{ClusterDirectory(fs::absolute(directory).lexically_normal()), {}};
+  options.serve_wait = serve_wait;
   options.birth.name = name;
   ClusterNames& names = options.birth.names;
   count_or_names(arguments, "--sites", kLastSite, name_sites, names);

@@ -15,7 +15,7 @@ struct IdleBackend final : DashboardBackend {
   std::int64_t wall_time_ns() const override { return 0; }
   json::object describe() const override { return {{"may_ask", true}, {"may_break", false}}; }
   json::value faults() override { return json::array(); }
-  void run(const Words& words, Commands::Done done) override { done({0, words.back(), ""}); }
+  void run(const Words& words, CommandDone done) override { done({0, words.back(), ""}); }
   void write_scenario(std::function<void(Result<std::string>)> done) override {
     done(std::string());
   }

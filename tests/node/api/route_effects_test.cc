@@ -87,13 +87,10 @@ TEST_F(ApiTest, NoRouteDoesMoreThanItDeclares) {
   node_.faults.reset();
 }
 
-// No program is configured, so a control route that is let through runs nothing.
 bool is_refused_as_fault(bool may_break, const HttpRequest& request) {
   const auto serve = [](const HttpRequest&, const Respond& respond) { respond({200, "{}"}); };
-  ControlConfig config;
-  config.may_break = may_break;
   std::string body;
-  with_control_routes(serve, config)(
+  with_control_routes(serve, serve, may_break)(
       request, [&body](const HttpResponse& response) { body = response.body; });
   EXPECT_NE(body, "") << request.target;
   return body.find("--no-faults") != std::string::npos;

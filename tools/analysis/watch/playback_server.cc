@@ -39,8 +39,7 @@ PlaybackServer::PlaybackServer(node::DashboardBackend& backend, bool may_seek,
                                const Announce& announce)
     : may_seek_(may_seek),
       dashboard_(api_, node_, backend, directory_.secret()),
-      commands_({cli::fs::read_symlink("/proc/self/exe"), directory_.path(), "",
-                 std::bind_front(&ReadOnlyNode::call_after, &node_)}) {
+      commands_(directory_, std::bind_front(&ReadOnlyNode::call_after, &node_)) {
   api_.delegate("setPlayback", std::bind_front(&PlaybackServer::set_playback, this));
   api_.delegate("createTickets", std::bind_front(&PlaybackServer::create_ticket, this));
   signals_.async_wait([this](const auto&, int) { is_closed_ = true; });

@@ -10,6 +10,7 @@
 #include "node/page/dashboard.h"
 #include "tools/analysis/watch/read_only_node.h"
 #include "tools/analysis/watch/watch.h"
+#include "tools/backend/command_runner.h"
 
 namespace failsim::watch {
 
@@ -35,7 +36,7 @@ class PlaybackServer {
                                const std::string& note) const;
   ReadOnlyNode& node() { return node_; }
   node::Feed& feed() { return dashboard_.feed(); }
-  node::Commands& commands() { return commands_; }
+  cli::CommandRunner& commands() { return commands_; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -56,7 +57,7 @@ class PlaybackServer {
   ReadOnlyNode node_{io_};
   node::Api api_{node_};
   node::Dashboard dashboard_;
-  node::Commands commands_;
+  cli::CommandRunner commands_;
   std::unique_ptr<node::HttpServer> server_;
   bool is_closed_ = false;
   bool was_opened_ = false;

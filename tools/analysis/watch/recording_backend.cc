@@ -93,7 +93,7 @@ class RecordingBackend final : public node::DashboardBackend, public history::Si
     return rows;
   }
 
-  void run(const node::Words& words, node::Commands::Done done) override {
+  void run(const node::Words& words, node::CommandDone done) override {
     server_.commands().run(words, std::move(done));
   }
 

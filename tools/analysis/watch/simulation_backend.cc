@@ -91,7 +91,7 @@ class SimulationBackend final : public node::DashboardBackend, public scenario::
     return rows;
   }
 
-  void run(const node::Words& words, node::Commands::Done done) override {
+  void run(const node::Words& words, node::CommandDone done) override {
     if (node::effect_of(words) == node::CommandEffect::kReads) {
       return server_.commands().run(words, std::move(done));
     }

@@ -21,7 +21,7 @@ std::string label_of(sim::FaultId id) {
 
 }  // namespace
 
-void SimulationCommands::run(node::Words words, Time at, const node::Commands::Done& done) {
+void SimulationCommands::run(node::Words words, Time at, const node::CommandDone& done) {
   if (words[0] == "fault") {
     const std::string rest = line_of(std::span(words).subspan(2));
     auto effect = words[1] == "inject" ? inject(rest) : heal(rest);

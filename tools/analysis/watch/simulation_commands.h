@@ -14,7 +14,7 @@ class SimulationCommands {
       : faults_(faults), actions_(actions) {}
 
   // `at`: the time since the cluster was ready.
-  void run(node::Words words, Time at, const node::Commands::Done& done);
+  void run(node::Words words, Time at, const node::CommandDone& done);
   const std::vector<scenario::Step>& steps() const { return steps_; }
 
  private:

@@ -4,10 +4,10 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
-#include "node/page/commands.h"
 #include "tools/analysis/watch/event_line.h"
 #include "tools/analysis/watch/terminal.h"
 #include "tools/analysis/watch/top_screen.h"
+#include "tools/backend/command_runner.h"
 
 namespace failsim::watch {
 namespace {
@@ -39,8 +39,8 @@ class Top {
   Top(Client& client, json::object snapshot)
       : client_(client),
         snapshot_(std::move(snapshot)),
-        commands_({fs::read_symlink("/proc/self/exe"), client.directory().path(), "",
-                   [this](Duration, auto call) { later_.push_back(std::move(call)); }}) {}
+        commands_(client.directory(),
+                  [this](Duration, auto call) { later_.push_back(std::move(call)); }) {}
 
   void run() {
     const Terminal terminal;
@@ -128,7 +128,7 @@ class Top {
 
   Client& client_;
   json::object snapshot_;
-  node::Commands commands_;
+  CommandRunner commands_;
   std::vector<std::function<void()>> later_;  // with the next picture
   std::size_t turn_ = 0;
   std::size_t unanswered_ = 0;

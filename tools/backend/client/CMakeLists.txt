@@ -20,9 +20,4 @@ add_library(cluster_client STATIC
   request_call.cc
   silence.cc
   tasks.cc)
-target_link_libraries(cluster_client PUBLIC tools_base action_journal guard power)
-
-# As in node/: Beast's templates take minutes under UBSan.
-if(SANITIZE MATCHES "undefined")
-  set_source_files_properties(http.cc PROPERTIES COMPILE_OPTIONS "-fno-sanitize=undefined")
-endif()
+target_link_libraries(cluster_client PUBLIC tools_base action_journal http_client power)

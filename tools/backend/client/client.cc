@@ -113,6 +113,7 @@ HttpAnswer Client::ask(std::uint32_t node, const std::string& method, const std:
 }
 
 HttpAnswer Client::send(HttpRequest& request) {
+  request.user_agent = user_agent_;
   request.is_virtual = description_.is_virtual;
   request.is_in_lockstep = clock_.is_in_lockstep();
   const ClusterClock::TimePoint began = clock_.now();

@@ -69,6 +69,7 @@ class Client {
   node::Secret secret_;
   ClusterClock clock_;
   Milliseconds limit_;
+  std::string user_agent_ = thread_user_agent();  // Other threads may use the client.
   std::string client_id_;
   std::uint64_t sequence_ = 0;
   std::uint32_t preferred_ = 1;  // the node that answered last

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <thread>
 
+#include <sys/socket.h>
+
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/http.h"
 #include "tools/backend/client/lockstep_client.h"
@@ -16,7 +18,13 @@ ClusterClock::Nanoseconds& skipped_by_thread() {
   return skipped;
 }
 
+thread_local std::stop_token end_of_waits;
+
 }  // namespace
+
+void ClusterClock::end_waits_of_thread_on(std::stop_token stop) {
+  end_of_waits = std::move(stop);
+}
 
 ClusterClock::ClusterClock(ClusterDirectory directory, bool is_virtual)
     : directory_(std::move(directory)),
@@ -29,6 +37,7 @@ ClusterClock::TimePoint ClusterClock::now() const {
 }
 
 std::int64_t ClusterClock::now_ns(std::int64_t system_ns) const {
+  if (end_of_waits.stop_requested()) fail(Code::kOperationAborted, "The wait was canceled.", "");
   if (is_in_lockstep()) return page_->steady_ns;
   return system_ns + (is_virtual_ ? skipped_by_thread().count() : 0);
 }
@@ -69,10 +78,12 @@ ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_chan
     return now() - began;
   }
   if (is_in_lockstep()) {
-    LockstepConnection(directory_)
-        .wait({.value = (began + most).time_since_epoch().count(),
-               .ends_at_change = ends_at_change,
-               .is_from_sweep = is_sweep_process()});
+    const LockstepConnection connection(directory_);
+    const std::stop_callback cancel(
+        end_of_waits, [&connection] { ::shutdown(connection.descriptor(), SHUT_RDWR); });
+    connection.wait({.value = (began + most).time_since_epoch().count(),
+                     .ends_at_change = ends_at_change,
+                     .is_from_sweep = is_sweep_process()});
     const Nanoseconds passed = now() - began;
     unchanged_for_ = ends_at_change && passed >= most ? unchanged_for_ + passed : Nanoseconds(0);
     return passed;

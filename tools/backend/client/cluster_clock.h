@@ -10,6 +10,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <stop_token>
 
 #include "tools/backend/client/directory.h"
 #include "tools/backend/client/lockstep_protocol.h"
@@ -22,6 +23,10 @@ class ClusterClock {
   using Nanoseconds = std::chrono::nanoseconds;
 
   ClusterClock(ClusterDirectory directory, bool is_virtual);
+
+  // After a stop request, every clock throws a Failure when the calling thread reads it or sleeps.
+  // Each round of a wait reads the clock, so this ends any wait.
+  static void end_waits_of_thread_on(std::stop_token stop);
 
   bool is_in_lockstep() const { return page_ != nullptr; }
   TimePoint now() const;

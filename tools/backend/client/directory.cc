@@ -35,7 +35,26 @@ ClusterNames names_in(const json::object& description) {
   return names;
 }
 
+bool is_name_byte(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' ||
+         c == '_' || c == '-';
+}
+
 }  // namespace
+
+void check_name(const std::string& what, const std::string& name) {
+  const std::string shown = "\"" + shortened(name) + "\" cannot be the name of a " + what;
+  const std::string next =
+      "Use at most 64 letters, digits, '.', '_' and '-', beginning with a letter or digit.";
+  if (name.empty()) fail_usage("A " + what + " needs a name that is not empty.", next);
+  if (name.size() > 64) fail_usage(shown + ": it is longer than 64 bytes.", next);
+  if (!std::all_of(name.begin(), name.end(), is_name_byte)) {
+    fail_usage(shown + ": it contains a character that is not allowed.", next);
+  }
+  if (name.front() == '.' || name.front() == '_' || name.front() == '-') {
+    fail_usage(shown + ": it begins with a punctuation mark.", next);
+  }
+}
 
 std::string ClusterDescription::node_address(std::uint32_t node) const {
   return subnet + "." + std::to_string(node);

@@ -29,6 +29,7 @@
 
 #include "cluster/base/ids.h"
 #include "cluster/base/names.h"
+#include "node/base/address.h"
 #include "node/guard/secret.h"
 #include "node/power/computer_status.h"
 #include "tools/base/files.h"
@@ -56,8 +57,12 @@ struct ClusterDescription {
 
   std::string node_address(std::uint32_t node) const;
   std::string volume_address() const { return subnet + ".254"; }
-  std::string control_address() const { return subnet + ".253"; }
+  std::string control_address() const { return subnet + node::kControlHost; }
 };
+
+// Nothing but letters, digits, '.', '_' and '-', beginning with a letter or digit, at most 64
+// bytes; otherwise a usage error. `what` is "snapshot" or "cluster".
+void check_name(const std::string& what, const std::string& name);
 
 // A child of the supervisor: "node-K" or "volume".
 struct RunningChild {

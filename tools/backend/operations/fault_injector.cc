@@ -511,6 +511,14 @@ InjectedFault simulated_fault(const json::object& row, const fault::Order& order
           std::string(row.at("weakened").as_string())};
 }
 
+bool needs_network_names(const std::vector<std::string>& words) {
+  return std::ranges::any_of(words, [](const std::string& word) {
+    constexpr std::string_view kKey = "network=";
+    return word.starts_with(kKey) &&
+           word.find_first_not_of("0123456789", kKey.size()) != std::string::npos;
+  });
+}
+
 ClusterNames names_with_networks(Client& client) {
   ClusterNames names = client.directory().names();
   const json::value rows = client.get("/v1/networks");

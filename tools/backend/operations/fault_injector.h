@@ -25,5 +25,8 @@ control::InjectedFault simulated_fault(const json::object& row, const fault::Ord
 
 // Networks can be renamed, so only the cluster knows their current names.
 ClusterNames names_with_networks(Client& client);
+// Returns true if the words of a fault name a network. Other faults need no answer from the
+// cluster.
+bool needs_network_names(const std::vector<std::string>& words);
 
 }  // namespace failsim::cli

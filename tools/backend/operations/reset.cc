@@ -144,6 +144,13 @@ class Resetting {
 
 }  // namespace
 
+json::object to_json(const ResetDone& done) {
+  return {{"faults", done.faults},
+          {"nodes", done.nodes},
+          {"groups", done.groups},
+          {"properties", done.properties}};
+}
+
 ResetDone reset_cluster(Client& client) {
   return Resetting(client).run();
 }

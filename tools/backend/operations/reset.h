@@ -15,6 +15,8 @@ struct ResetDone {
   std::uint64_t properties = 0;  // restored, including names and the memory of nodes
 };
 
+json::object to_json(const ResetDone& done);
+
 // Returns when the reset is complete. If the client's time limit expires first, throws a Failure
 // that names what remains.
 ResetDone reset_cluster(Client& client);

@@ -218,10 +218,11 @@ json::array list_snapshots(const ClusterDirectory& directory) {
   return rows;
 }
 
-void delete_snapshot(const ClusterDirectory& directory, const std::string& name) {
+json::object delete_snapshot(const ClusterDirectory& directory, const std::string& name) {
   const OperationLock lock = lock_snapshots(directory);
   existing_snapshot(directory, name);
   remove_snapshot_files(directory, name);
+  return {{"name", name}};
 }
 
 }  // namespace failsim::cli

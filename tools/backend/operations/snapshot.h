@@ -24,6 +24,7 @@ json::object reset_to_snapshot(Client& client, const std::string& name);
 // is unreadable.
 json::array list_snapshots(const ClusterDirectory& directory);
 
-void delete_snapshot(const ClusterDirectory& directory, const std::string& name);
+// Returns the name, as a row.
+json::object delete_snapshot(const ClusterDirectory& directory, const std::string& name);
 
 }  // namespace failsim::cli

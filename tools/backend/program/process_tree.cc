@@ -23,6 +23,7 @@
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
+#include "tools/base/spawn.h"
 
 namespace failsim::cli {
 namespace {
@@ -161,12 +162,9 @@ void fork_and_guard(Guarded guarded) {
   }
   fork_and_guard(Guarded::kProgram);
   ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
-  sigset_t none;
-  sigemptyset(&none);
-  set_signal_mask(none);
   if (!drop_clock_capability())
     exit_without_running("The program was not started, because CAP_SYS_TIME cannot be dropped.\n");
-  ::execvpe(words[0], words, environment);
+  execute(words, environment, Lookup::kAsInShell);
   exit_without_running("The program or its interpreter cannot be started.\n");
 }
 
@@ -180,12 +178,6 @@ std::vector<std::string> variables_with(const Environment& changes) {
     if (!value.empty()) variables.push_back(std::string(name).append("=").append(value));
   }
   return variables;
-}
-
-std::vector<char*> pointers_to(std::vector<std::string>& texts) {
-  std::vector<char*> pointers(texts.size() + 1);
-  std::ranges::transform(texts, pointers.begin(), [](std::string& text) { return text.data(); });
-  return pointers;
 }
 
 bool is_executable(const fs::path& file) {

@@ -108,6 +108,19 @@ Duration exact_processor_time(const std::set<pid_t>& processes) {
   return sum;
 }
 
+// Returns the processor time of each other thread of this process. The control endpoint has some.
+std::map<pid_t, Duration> own_thread_times() {
+  std::map<pid_t, Duration> times;
+  for (const pid_t thread : task_ids_in("/proc/self/task")) {
+    // This is how pthread_getcpuclockid() names the clock of a thread.
+    const auto clock = static_cast<clockid_t>((~static_cast<unsigned>(thread) << 3U) | 6U);
+    timespec used = {};
+    if (::clock_gettime(clock, &used) == 0) times[thread] = used.tv_sec * kSecond + used.tv_nsec;
+  }
+  times.erase(current_thread_id());
+  return times;
+}
+
 // Returns 0 if /proc/loadavg is only an imitation, as it is in some containers.
 pid_t newest_task_id() {
   struct statfs system = {};
@@ -151,7 +164,9 @@ void ProgramWatch::remove(pid_t program) {
 // The threads are read one after another. One of them may wake an earlier one and then block, but
 // not without using processor time.
 bool ProgramWatch::are_all_blocked() {
-  if (!has_programs() && own_children() == OwnChildren::kNone) return true;
+  const std::map<pid_t, Duration> own_before = own_thread_times();
+  if (!has_programs() && own_children() == OwnChildren::kNone)
+    return is_blocked(::getpid()) && own_thread_times() == own_before;
   if (const pid_t thread = std::exchange(last_running_, 0); thread != 0 && can_run(thread, thread))
     return false;
   in_timed_call_.clear();
@@ -160,7 +175,7 @@ bool ProgramWatch::are_all_blocked() {
     return std::ranges::none_of(
         watchers_, [this](const auto& one) { return can_run(one.second, one.second); });
   };
-  // These threads can wake a member, but their processor time is not measured.
+  // A watcher can wake a member, but its processor time is not measured.
   if (!are_watchers_blocked() || !is_blocked(::getpid())) return false;
   for (const pid_t member : members_) {
     if (!is_blocked(member)) return false;
@@ -168,7 +183,8 @@ bool ProgramWatch::are_all_blocked() {
   if (!is_blocked(::getpid()) || !are_watchers_blocked()) return false;
   const pid_t newest = newest_task_id();
   if (may_have_process_between(listed_until_, newest) && find_members()) return false;
-  if (own_children() == OwnChildren::kOneHasEnded || exact_processor_time(members_) != before)
+  if (own_children() == OwnChildren::kOneHasEnded || exact_processor_time(members_) != before ||
+      own_thread_times() != own_before)
     return false;
   listed_until_ = newest;  // No member was in the middle of a fork.
   return true;

@@ -10,6 +10,7 @@
 #include "node/faults/node_faults.h"
 #include "node/guard/certificate.h"
 #include "node/journal/action_journal.h"
+#include "node/page/control_routes.h"
 #include "node/runtime/local_events.h"
 #include "tools/backend/supervisor.h"
 #include "tools/backend/virtual/lockstep_requests.h"
@@ -54,12 +55,16 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
           member(), [this] { return process().local_now(); },
           std::bind_front(&SimulatedNode::call_after, this)),
       api_(*this),
-      commands_(*this, control_config()),
+      control_(host_.io(), {host_.options().description.node_address(self), kApiPort,
+                            host_.options().directory.secret(), "",
+                            std::bind_front(&SimulatedNode::in_process, this)}),
+      commands_(*this, control_, host_.options().faults, true),
       dashboard_(api_, *this, commands_, host_.options().directory.secret()),
       scripted_api_(node::with_scripted_answers(
           std::bind_front(&node::Dashboard::handle, &dashboard_), world_.failpoints(), *this)),
       handler_(node::with_control_routes(std::bind_front(&SimulatedNode::serve_api, this),
-                                         control_config())) {
+                                         std::bind_front(&node::ControlClient::forward, &control_),
+                                         host_.options().faults)) {
   const SupervisorOptions& options = host_.options();
   const node::Endpoint address{options.description.node_address(self), kApiPort};
   if (lockstep_) intercept_requests();
@@ -73,20 +78,6 @@ SimulatedNode::SimulatedNode(const Surroundings& around, NodeId self)
 
 SimulatedNode::~SimulatedNode() {
   for (const auto& [number, request] : pending_) request.respond(node::no_response());
-}
-
-node::ControlConfig SimulatedNode::control_config() {
-  const SupervisorOptions& options = host_.options();
-  // In lockstep, time is paused until the end of a command is noticed, even by a frozen node.
-  const auto poll_later = [this](Duration delay, const std::function<void()>& call) {
-    if (!lockstep_) return call_after_real_time(delay, call);
-    node::call_after(host_.io(), delay, [alive = std::weak_ptr(alive_), call] {
-      if (!alive.expired()) call();
-    });
-  };
-  return {{node::command_line_program(), options.directory.path(), "", poll_later},
-          options.faults,
-          true};
 }
 
 // ---- Clients ------------------------------------------------------------------------------------

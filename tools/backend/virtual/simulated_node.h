@@ -95,7 +95,6 @@ class SimulatedNode final : private node::NodeService {
 
   sim::Process& process() const { return *world_.computer(self_); }
   const Member& member() const { return process().member(); }
-  node::ControlConfig control_config();
   void intercept_requests();
   // Returns a handler that waits while the node is frozen, and that may outlive the node.
   node::HttpHandler while_alive(node::HttpHandler serve);
@@ -131,6 +130,7 @@ class SimulatedNode final : private node::NodeService {
   QuorumEvents quorum_events_;
   node::PendingRequests member_requests_;
   node::Api api_;
+  node::ControlClient control_;
   node::ProcessBackend commands_;
   node::Dashboard dashboard_;
   node::HttpHandler scripted_api_;

@@ -159,11 +159,7 @@ int reset_to(Context& context, const std::string& name) {
 int reset_verb(Context& context, const Arguments& arguments) {
   if (arguments.given("--to")) return reset_to(context, arguments.text("--to"));
   const ResetDone done = reset_cluster(context.client());
-  const json::object counts = {{"faults", done.faults},
-                               {"nodes", done.nodes},
-                               {"groups", done.groups},
-                               {"properties", done.properties}};
-  if (context.json()) context.output().data(counts);
+  if (context.json()) context.output().data(to_json(done));
   context.output().message("Cluster " + context.description().name +
                            " is reset: " + counted(done.faults, "fault") + " healed, " +
                            counted(done.nodes, "node") + " brought back, " +

@@ -21,17 +21,6 @@ using std::chrono::milliseconds;
 constexpr Duration kHeldLease = 3 * kSecond;
 constexpr Duration kRenewal = kSecond;
 
-// Most faults name no network, and then need no answer from the cluster.
-ClusterNames names_for(Context& context, const std::vector<std::string>& words) {
-  const auto names_network = [](const std::string& word) {
-    constexpr std::string_view kKey = "network=";
-    return word.starts_with(kKey) &&
-           word.find_first_not_of("0123456789", kKey.size()) != std::string::npos;
-  };
-  return std::ranges::any_of(words, names_network) ? names_with_networks(context.client())
-                                                   : context.names();
-}
-
 // A target contains '>', so users often put several words of a fault, or all, in one pair of
 // quotes. A word such as "owner(SQL Server)" stays whole.
 std::vector<std::string> fault_words(const Arguments& arguments) {
@@ -55,7 +44,8 @@ fault::Order order_of(Context& context, const Arguments& arguments) {
   std::vector<std::string> words = fault_words(arguments);
   const std::string kind = words.front();
   words.erase(words.begin());
-  const ClusterNames names = names_for(context, words);
+  const ClusterNames names =
+      needs_network_names(words) ? names_with_networks(context.client()) : context.names();
   std::string on;
   if (!words.empty() && words.front().find('=') == std::string::npos) {
     on = words.front();

@@ -57,9 +57,7 @@ int start_powershell(Context& context, const Arguments& arguments) {
   } else if (!context.options().cluster.empty()) {
     ::setenv("FAILSIM_CLUSTER", context.options().cluster.c_str(), 1);
   }
-  std::vector<char*> pointers(words.size() + 1);
-  for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
-  ::execv(words.front().c_str(), pointers.data());
+  execute(pointers_to(words).data());
   fail_errno("Starting " + words.front() + " failed", kInstallPowerShell);
 }
 

@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include <unistd.h>
-
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/backend/birth.h"
+#include "tools/base/spawn.h"
 #include "tools/cli/inventory.h"
 #include "tools/cli/launch_options.h"
 #include "tools/cli/verb.h"
@@ -24,8 +23,9 @@ int ssh_command(Context& context, const Arguments& arguments) {
   const std::string directory = context.directory().path().string();
   const std::string memory = std::to_string(sandbox_memory(arguments));
   const std::string program = remote_executable().string();
-  ::execl(program.c_str(), program.c_str(), "ssh", "--dir", directory.c_str(), "--role",
-          role.c_str(), "--sandbox-memory", memory.c_str(), nullptr);
+  const std::vector<std::string> words = {
+      program, "ssh", "--dir", directory, "--role", role, "--sandbox-memory", memory};
+  execute(pointers_to(words).data());
   fail_errno("Starting " + program + " failed", "Build or install all of failsim's programs.");
 }
 

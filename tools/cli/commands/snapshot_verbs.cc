@@ -20,8 +20,8 @@ int save_snapshot_verb(Context& context, const Arguments& arguments) {
 int delete_snapshot_verb(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   check_name("snapshot", name);
-  delete_snapshot(context.client().directory(), name);
-  if (context.json()) context.output().data(json::object{{"name", name}});
+  const json::object deleted = delete_snapshot(context.client().directory(), name);
+  if (context.json()) context.output().data(deleted);
   context.output().message("The snapshot " + name + " was deleted.");
   return 0;
 }

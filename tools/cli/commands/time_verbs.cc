@@ -2,6 +2,7 @@
 #include "cluster/base/units.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/request_call.h"
+#include "tools/backend/operations/clock.h"
 #include "tools/base/readable.h"
 #include "tools/cli/verb.h"
 
@@ -55,7 +56,7 @@ int run_time(Context& context, const Arguments& arguments) {
   set_interrupt_note("The cluster keeps running from the time that it has reached.\n");
   Progress progress(!context.json());
   steady_clock::time_point next_line = steady_clock::now() + kBetweenLines;
-  client.clock().sleep(duration, [&](std::chrono::nanoseconds passed) {
+  const json::object run = let_time_pass(client, duration, [&](std::chrono::nanoseconds passed) {
     const std::string text = shown(std::chrono::floor<std::chrono::seconds>(passed)) + " of " +
                              shown(duration) + " passed";
     progress.draw(text);
@@ -64,19 +65,14 @@ int run_time(Context& context, const Arguments& arguments) {
     next_line = steady_clock::now() + kBetweenLines;
   });
   progress.clear();
-  if (context.json())
-    context.output().data(json::object{{"duration_ms", duration.count() / kMillisecond}});
+  if (context.json()) context.output().data(run);
   context.output().message("The cluster ran for " + shown(duration) + ".");
   return 0;
 }
 
 int set_clock_paused(bool is_paused, Context& context, const Arguments&) {
-  if (!context.description().is_virtual) {
-    fail(Code::kInvalidState, "Real processes run on the system's clock, which cannot be paused.",
-         "Start a cluster in virtual time with: failsim up --on virtual --detach");
-  }
-  command_supervisor(context.directory(), {{"command", "time"}, {"is_paused", is_paused}});
-  if (context.json()) context.output().data(json::object{{"is_paused", is_paused}});
+  const json::object clock = pause_clock(context.client(), is_paused);
+  if (context.json()) context.output().data(clock);
   context.output().message(
       is_paused ? "The clock is paused. Time passes only while a client waits for the cluster."
                 : "The clock follows real time.");

@@ -9,6 +9,7 @@
 #include "tools/cli/verb.h"
 #include "tools/scenario/command_step.h"
 #include "tools/scenario/processes/condition_wait.h"
+#include "tools/scenario/wait_command.h"
 
 namespace failsim::cli {
 namespace {
@@ -30,21 +31,10 @@ int wait_for_condition(Context& context, const Arguments& arguments) {
 
   if (!context.client().directory().supervised())
     context.client().get("/v1/status");  // It reports that nothing runs.
-  ConditionWait waiting(context.directory(), context.description(), condition, since);
-  const std::optional<Duration> waited = waiting.run(timeout);
-  if (!waited) {
-    fail(Code::kTimeout,
-         "The condition was not met within " +
-             show_duration_ms(static_cast<std::uint64_t>(timeout / kMillisecond)) + ": " +
-             waiting.values_text() + ".",
-         "See: failsim status");
-  }
-  const auto waited_ms = static_cast<std::uint64_t>(*waited / kMillisecond);
-  if (context.json()) {
-    context.output().data(
-        json::object{{"condition", to_text(condition)}, {"waited_ms", waited_ms}});
-  }
-  context.output().message("The condition was met after " + show_duration_ms(waited_ms) + ".");
+  const json::object waited = wait_until_met(context.client(), condition, timeout, since);
+  if (context.json()) context.output().data(waited);
+  context.output().message("The condition was met after " +
+                           show_duration_ms(number_in(waited, "waited_ms")) + ".");
   return 0;
 }
 

@@ -4,16 +4,14 @@
 #include <cstdlib>
 #include <iostream>
 
-#include <fcntl.h>
-#include <spawn.h>
 #include <unistd.h>
 
 #include "cluster/base/units.h"
 #include "cluster/request/typed.h"
-#include "node/base/system_calls.h"
 #include "node/page/tickets.h"
 #include "tools/analysis/watch/top.h"
 #include "tools/backend/birth.h"
+#include "tools/base/spawn.h"
 
 namespace failsim::cli {
 namespace {
@@ -24,21 +22,10 @@ bool open_in_browser(const std::string& link, const fs::path& directory) {
   const bool has_screen =
       std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr;
   if (chosen == nullptr && !has_screen) return false;
-  std::string program = chosen != nullptr ? chosen : "xdg-open";
-  std::string file = directory / kLinkFile;
+  const std::string program = chosen != nullptr ? chosen : "xdg-open";
+  const std::string file = directory / kLinkFile;
   replace_file(file, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">");
-  char* const words[] = {program.data(), file.data(), nullptr};
-  posix_spawn_file_actions_t files;
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-  close_descriptors_from(STDERR_FILENO + 1, files);
-  posix_spawnattr_t apart;  // Control-C here is not meant for the browser
-  ::posix_spawnattr_init(&apart);
-  ::posix_spawnattr_setflags(&apart, POSIX_SPAWN_SETSID);
-  const int failure = ::posix_spawnp(nullptr, program.c_str(), &files, &apart, words, environ);
-  ::posix_spawnattr_destroy(&apart);
-  ::posix_spawn_file_actions_destroy(&files);
-  return failure == 0;
+  return start_program({program, file}, {.errors = STDERR_FILENO, .has_own_session = true}).ok();
 }
 
 void show_link(Context& context, const Arguments& arguments, const std::string& link,

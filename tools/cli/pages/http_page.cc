@@ -59,14 +59,14 @@ constexpr std::string_view kAnswers = R"page(
 The field `url` of `endpoints.json` and of the ready file names an address that outlives every node and every reset.
 The control endpoint has the token, the limits and the header checks of a node, and listens only on the loopback.
 
-* It serves the requests for faults, the processes of nodes, waits, resets, snapshots and the virtual clock. Each runs
-  the command that does the same, and returns that command's JSON or error. An address runs 8 of these at once, and 64
+* It serves the requests for faults, the processes of nodes, waits, resets, snapshots and the virtual clock. Each does
+  the same as its command, and returns that command's JSON or error. A cluster runs 8 of these at once, and 64
   waits besides. A wait ends when its client disconnects. `--no-faults` refuses faults, snapshot restores, and the
   stopping and starting of nodes. It also accepts `/v1/evidence`, `/v1/fault-notes` and `/v1/database/` only from
   failsim's own programs.
 * It passes every other request to a node with quorum, or else to any node that responds. If that node fails, the request is
   repeated at another one, and is performed only once. WebSockets and the dashboard need a node's address.
-* A node serves the control requests, too, but cannot respond to one that ends its process. A real node performs a fault
+* A node forwards control requests to the control endpoint, but cannot respond to one that ends its process. A real node performs a fault
   itself if it can, which affects only its own side of a link. It lists and heals only the faults that it performs or has
   received.
 

@@ -7,15 +7,13 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "tools/base/errors.h"
+#include "tools/base/spawn.h"
 #include "tools/dev/benchmark/cleanup.h"
-
-extern char** environ;
 
 namespace failsim::bench {
 namespace {
@@ -33,50 +31,12 @@ Pipe open_pipe() {
   return {ends[0], ends[1]};
 }
 
-std::vector<char*> pointers(const std::vector<std::string>& words) {
-  std::vector<char*> list;
-  for (const std::string& word : words) list.push_back(const_cast<char*>(word.c_str()));
-  list.push_back(nullptr);
-  return list;
-}
-
-std::vector<std::string> whole_environment(const std::vector<std::string>& added) {
-  std::vector<std::string> all = added;  // the first of a name counts
-  for (char** entry = environ; *entry != nullptr; ++entry) all.emplace_back(*entry);
-  return all;
-}
-
 // `output` and `errors` are descriptors, or -1 for nowhere.
 pid_t spawn(const std::vector<std::string>& words, const std::vector<std::string>& environment,
             int output, int errors) {
-  posix_spawn_file_actions_t files;
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  for (const auto& [descriptor, stream] :
-       {std::pair(output, STDOUT_FILENO), std::pair(errors, STDERR_FILENO)}) {
-    if (descriptor >= 0) {
-      ::posix_spawn_file_actions_adddup2(&files, descriptor, stream);
-    } else {
-      ::posix_spawn_file_actions_addopen(&files, stream, "/dev/null", O_WRONLY, 0);
-    }
-  }
-  // Ours are blocked for the thread that waits for them.
-  posix_spawnattr_t attributes;
-  ::posix_spawnattr_init(&attributes);
-  sigset_t none;
-  sigemptyset(&none);
-  ::posix_spawnattr_setsigmask(&attributes, &none);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
-
-  const std::vector<std::string> variables = whole_environment(environment);
-  pid_t child = 0;
-  const int error = ::posix_spawnp(&child, words.front().c_str(), &files, &attributes,
-                                   pointers(words).data(), pointers(variables).data());
-  ::posix_spawnattr_destroy(&attributes);
-  ::posix_spawn_file_actions_destroy(&files);
-  errno = error;
-  if (error != 0) cli::fail_errno("Starting " + words.front() + " failed", "Is it installed?");
-  return child;
+  const Result<pid_t> child = cli::start_program(words, {output, errors, false, environment});
+  if (!child) cli::fail(child.error());
+  return child.value();
 }
 
 // Both to their ends, whichever has something to read.

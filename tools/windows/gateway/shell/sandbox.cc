@@ -21,6 +21,7 @@
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
+#include "tools/base/spawn.h"
 #include "tools/windows/gateway/shell/powershell_mounts.h"
 #include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/text.h"
@@ -131,7 +132,7 @@ bool mount_disk(const fs::path& folder, const Account& account) {
   ::setrlimit(RLIMIT_DATA, &data);  // fails where it is lower already
   ::setrlimit(RLIMIT_CORE, &none);
   char* const no_variables[] = {nullptr};
-  ::execve(words[0], words, no_variables);
+  cli::execute(words, no_variables);
   ::_exit(127);
 }
 
@@ -259,8 +260,7 @@ std::unique_ptr<SandboxProcess> Sandbox::start(const Account& account, const Com
   append(words, {"--bind", disk_of(account), kSandboxDisk, "--chdir", kSandboxDisk});
   append(words, {"--remount-ro", "/dev", "--remount-ro", "/", "/powershell/pwsh"});
   append(words, arguments);
-  std::vector<char*> pointers(words.size() + 1);
-  for (std::size_t i = 0; i < words.size(); ++i) pointers[i] = words[i].data();
+  const std::vector<char*> pointers = cli::pointers_to(words);
 
   FileDescriptor information(::memfd_create("sandbox", MFD_CLOEXEC));
   const pid_t pid = information.get() < 0 ? -1 : ::fork();

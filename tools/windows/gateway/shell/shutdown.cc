@@ -11,13 +11,6 @@
 namespace failsim::remote {
 namespace {
 
-// A build has it beside this program, and a package in bin/.
-std::string command_line_program() {
-  const cli::fs::path folder = cli::fs::read_symlink("/proc/self/exe").parent_path();
-  const cli::fs::path beside = folder / "failsim";
-  return cli::fs::exists(beside) ? beside : folder.parent_path().parent_path() / "bin/failsim";
-}
-
 bool is_power_command(const json::array& words) {
   constexpr std::string_view kVerbs[] = {"node start",           "node stop",     "node restart",
                                          "node cancel-shutdown", "cluster start", "cluster stop"};
@@ -67,7 +60,7 @@ json::value request_shutdown(const Access& access, const json::object& request) 
   if (!is_power_command(words))
     cli::fail(Code::kAccessDenied, "This command does not stop or start a computer.", "");
   // The command line refuses a second --dir, and --cluster beside it.
-  std::vector<std::string> line = {command_line_program(), "--dir", access.directory().path(),
+  std::vector<std::string> line = {cli::command_line_program(), "--dir", access.directory().path(),
                                    "--output", "json"};
   for (const json::value& word : words) line.push_back(cli::plain(word));
   const Result<cli::Finished> finished = cli::run_and_capture(line);
