@@ -31,6 +31,7 @@ void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
 void bench_programs(const Options& options, Report& report);
 void bench_busy_programs(const Options& options, Report& report);
+void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);
 void bench_script_sweep(const Options& options, Report& report);
 void bench_search(const Options& options, Report& report);

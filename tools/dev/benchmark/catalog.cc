@@ -50,6 +50,8 @@ std::vector<Bench> all_benches() {
        Chosen::kByName, bench_busy_programs},
       {"search", "the processor time of scenarios and seeds, beside the release 1bf982ad",
        Chosen::kByName, bench_search},
+      {"control", "a fault through the control endpoint, beside the release 1bf982ad",
+       Chosen::kByName, bench_control},
       {"soak", "random faults during migrations for --count minutes (tools/soak)", Chosen::kByName,
        bench_soak},
   };

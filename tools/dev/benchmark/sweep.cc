@@ -1,5 +1,6 @@
-// Measures a reset to a snapshot, what a fault sweep adds to each run on real processes, and how
-// much faster than the simulated time it sweeps a PowerShell script.
+// Measures a fault through the control endpoint, a reset to a snapshot, what a fault sweep adds to
+// each run on real processes, and how much faster than the simulated time it sweeps a PowerShell
+// script.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -15,6 +16,7 @@ namespace failsim::bench {
 namespace {
 
 constexpr std::uint32_t kResets = 9;
+constexpr std::uint32_t kFaults = 41;
 constexpr int kVms = 20;
 constexpr double kLeastSpeedup = 100;
 
@@ -37,6 +39,30 @@ class ResetCluster {
         run_command(words, {"XDG_STATE_HOME=" + place_.string(), "FAILSIM_EXIT_WITH=parent"});
     if (result.exit != 0) cli::fail(Code::kInvalidState, result.errors, "");
     return result.seconds * 1e3;
+  }
+
+  // Returns the time of both requests to the control endpoint, in milliseconds.
+  double inject_and_heal() const {
+    const cli::ClusterDirectory directory(place_ / "cluster");
+    cli::HttpRequest request{"POST",
+                             directory.description().value().control_address(),
+                             cli::kApiPort,
+                             "/v1/faults",
+                             directory.secret(),
+                             "",
+                             R"({"order": "link-cut node-1->node-2"})"};
+    const auto send = [&request] {
+      const cli::HttpAnswer answer = cli::exchange(request);
+      if (answer.status != 200) cli::fail(Code::kInvalidState, answer.detail + answer.body, "");
+      return cli::parse_object(answer.body).value();
+    };
+    const auto began = std::chrono::steady_clock::now();
+    request.target += "/" + cli::plain(send().at("id"));
+    request.method = "DELETE";
+    request.body.clear();
+    send();
+    return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - began)
+        .count();
   }
 
   void create_vms(int count = kVms) const {
@@ -185,6 +211,29 @@ double measure_speedup(int nodes, int vms, const std::vector<std::string>& optio
 }
 
 }  // namespace
+
+void bench_control(const Options& options, Report& report) {
+  const char* const released = std::getenv("FAILSIM_RELEASED");
+  if (released == nullptr) {
+    cli::fail_usage("This benchmark compares with the release 1bf982ad.",
+                    "Set FAILSIM_RELEASED to the folder of its programs.");
+  }
+  for (const std::string backend : {"processes", "virtual"}) {
+    const ResetCluster ours(beside("failsim"), {"--on", backend});
+    const ResetCluster peer(std::string(released) + "/failsim", {"--on", backend});
+    std::vector<double> our_times;
+    std::vector<double> peer_times;
+    for (std::uint32_t run = 0; run < options.count.value_or(kFaults); ++run) {
+      peer_times.push_back(peer.inject_and_heal());
+      our_times.push_back(ours.inject_and_heal());
+    }
+    report.add("3 nodes, " + backend, "inject_and_heal", our_times, "ms",
+               peer_of("release", peer_times));
+    report.expect(
+        median(our_times) <= median(peer_times) / 2,
+        "a fault is injected and healed in half the time of the release (" + backend + ")");
+  }
+}
 
 void bench_script_sweep(const Options& options, Report& report) {
   const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 2);
