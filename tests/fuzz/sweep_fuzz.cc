@@ -28,6 +28,12 @@ void fuzz_sender(const std::string& text) {
   const json::object message = {{"operation", "listVms"},
                                 {"method", "GET"},
                                 {"target", "/v1/vms"},
+                                {"body", ""},
+                                {"id", ""},
+                                {"node", ""},
+                                {"leader", ""},
+                                {"last_event", 0},
+                                {"is_change", false},
                                 {"agent", text},
                                 {"origin", text}};
   Request request = describe_request(message, {});

@@ -24,6 +24,9 @@ class Recorded {
                     {"method", method},
                     {"target", target},
                     {"is_change", method != std::string("GET")},
+                    {"body", ""},
+                    {"id", ""},
+                    {"node", ""},
                     {"leader", "C"},
                     {"last_event", run.events.size()}});
     Request request = describe_request(message, {});
@@ -64,7 +67,7 @@ class Recorded {
     });
   }
   void event(const char* kind, json::object fields) {
-    fields.insert({{"kind", kind}, {"number", run.events.size() + 1}});
+    fields.insert({{"kind", kind}, {"number", run.events.size() + 1}, {"node", nullptr}});
     run.events.push_back(std::move(fields));
   }
 

@@ -25,6 +25,9 @@ Request described(const char* operation, const char* method, const std::string& 
                            {"method", method},
                            {"target", target},
                            {"body", body},
+                           {"id", ""},
+                           {"node", ""},
+                           {"last_event", 0},
                            {"leader", "C"}},
                           names);
 }

@@ -24,6 +24,10 @@ json::object healthy_status(int node_count, int vm_count) {
     vms.push_back(json::object{{"name", "CORP-PRD-APP-" + std::to_string(100 + i)},
                                {"state", enumeration(5, "Running")},
                                {"owner_node", node_called(i % node_count)},
+                               {"memory_bytes", 0},
+                               {"status_information", nullptr},
+                               {"migration_state", nullptr},
+                               {"job_id", nullptr},
                                {"guest", json::object{{"executing", true}}}});
   }
   return {{"cluster", "lab"}, {"quorum", true}, {"leader", "CORP-HV-10"},   {"volume_pid", 1},
@@ -118,7 +122,8 @@ TEST(Top, ADeadNodeIsOnTheSmallestScreenHoweverManyVmsHaveProblems) {
   json::object problems;
   for (const json::value& row : status.at("problems").as_array())
     problems[row.at("id").as_string()] = row;
-  const std::vector<std::string> head = watch::top_head({{"problems", problems}}, 2);
+  const std::vector<std::string> head =
+      watch::top_head({{"cluster", nullptr}, {"problems", problems}}, 2);
   ASSERT_EQ(head.size(), 2U);
   EXPECT_TRUE(head[0].ends_with("501 problems")) << head[0];
   EXPECT_TRUE(head[1].starts_with("! Node CORP-HV-10 is Down.")) << head[1];

@@ -12,6 +12,7 @@ json::object vm(std::uint64_t state, const std::string& name) {
           {"memory_bytes", std::uint64_t{256} << 20},
           {"migration_state", {{"value", state}, {"name", name}}},
           {"migration_progress", 43},
+          {"status_information", nullptr},
           {"guest", {{"counter", 7}, {"executing", true}}}};
 }
 

@@ -103,9 +103,9 @@ std::vector<Row> rows_in(std::string_view text, const std::string& file) {
   for (const json::value& one : all->get_array()) {
     if (!one.is_object()) refuse(file);
     const json::object& object = one.get_object();
-    Row row{cli::text_in(object, "bench"),  cli::text_in(object, "case"),
-            cli::text_in(object, "metric"), number_of(object.if_contains("value"), file),
-            cli::text_in(object, "unit"),   std::nullopt,
+    Row row{cli::text_in(object, "bench"_opt),  cli::text_in(object, "case"_opt),
+            cli::text_in(object, "metric"_opt), number_of(object.if_contains("value"), file),
+            cli::text_in(object, "unit"_opt),   std::nullopt,
             runs_in(object, "runs", file)};
     if (!cli::is_null_in(object, "peer"_opt)) {
       row.peer = {cli::text_in(object, "peer"_opt),
