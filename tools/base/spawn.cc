@@ -50,7 +50,7 @@ pid_t start_child(const std::vector<std::string>& command, int output, int input
 
 // Sets `failure` to errno if the program cannot be executed. Unlike fork, vfork does not copy the
 // page tables of a large simulation, and it lets the child write to `failure`.
-// NOLINTBEGIN(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+// NOLINTBEGIN(bugprone-unsafe-functions,clang-analyzer-*vfork,clang-analyzer-unix.Vfork)
 pid_t fork_and_execute(char* const* words, char* const* environment, const ChildSetup& setup,
                        volatile int& failure) {
   const pid_t child = ::vfork();
@@ -66,7 +66,7 @@ pid_t fork_and_execute(char* const* words, char* const* environment, const Child
   failure = errno;
   ::_exit(127);
 }
-// NOLINTEND(clang-analyzer-security.insecureAPI.vfork,clang-analyzer-unix.Vfork)
+// NOLINTEND(bugprone-unsafe-functions,clang-analyzer-*vfork,clang-analyzer-unix.Vfork)
 
 }  // namespace
 
