@@ -47,7 +47,7 @@ RequestRecorder::Ticket RequestRecorder::arrived(Request& request) {
   return ticket;
 }
 
-// Only the command line runs inside a command. A node does not report which process it starts.
+// Only commands run inside a command. A node does not report the process or thread that runs them.
 void RequestRecorder::inherit_from_commands(Request& request) const {
   if (request.command.empty()) return;
   for (const auto& [serial, command] : open_commands_) {
