@@ -60,8 +60,8 @@ function(failsim_client_test name file)
   endforeach()
 endfunction()
 
-foreach(part planted lint model cluster skips storage node scenarios tools tools/python programs e2e powershell clients examples docs fuzz)
-  if(part MATCHES "python|powershell|clients|examples|docs" AND SANITIZE)
+foreach(part planted lint model cluster skips storage node scenarios tools tools/python programs routes e2e powershell clients examples docs fuzz)
+  if(part MATCHES "python|routes|powershell|clients|examples|docs" AND SANITIZE)
     continue()  # too slow for a cluster that declares a node Down after 750 ms
   endif()
   add_subdirectory(${part})

@@ -1,4 +1,4 @@
-foreach(part base check check/report
+foreach(part base check check/report control
     backend backend/client backend/processes/recording backend/program backend/simulation backend/virtual
     backend/cluster_file
     scenario scenario/processes

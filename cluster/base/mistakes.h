@@ -71,6 +71,8 @@ enum class Mistake : std::uint8_t {
   kHideRestart,
   kDateOutageLate,
   kIgnoreWaits,
+  // Operations.
+  kCountStoppingVote,
 };
 
 struct PlantedMistake {

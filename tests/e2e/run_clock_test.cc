@@ -19,7 +19,9 @@
 #include "tools/backend/launcher.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/operations/snapshot.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/virtual/virtual_backend.h"
+#include "tools/control/computers.h"
 #include "tools/scenario/wait_command.h"
 
 namespace failsim::test {
@@ -79,9 +81,9 @@ class RunClockTest : public ClusterTest {
     cli::reset_to_snapshot(*sweep_, "start");
     clock_.emplace(cluster());
     clock_->after(2500ms, [this] {
-      cli::end_node(cluster(), "node-1", SIGKILL);
+      cli::perform(client(), control::cut_power, NodeId{1});
       cli::wait_for_rest(*sweep_);
-      cli::start_node(cluster(), description(), 1, 60s);
+      cli::perform(client(), control::start_at_once, NodeId{1}, control::Start::kAsUsual);
     });
     const cli::sweep::ProgramEnd end = play(
         "failsim node pause node-2 --drain; sleep 30; failsim node restart node-2; "

@@ -11,7 +11,7 @@ set -euo pipefail
 export LC_ALL=C  # Matching bytes is several times faster than matching characters.
 cd "$1"
 
-pure=(cluster node/power node/model node/incident tools/check tools/backend/simulation tools/analysis/explore)
+pure=(cluster node/power node/model node/incident tools/check tools/control tools/backend/simulation tools/analysis/explore)
 # Where runs are written to; and the command around the worlds, which runs seeds side by side and
 # says how long they took.
 not_pure=(tools/check/history_reader.cc tools/check/history_writer.cc
@@ -48,7 +48,8 @@ layers=(
   'tools/check: tools/check/ tools/base/junit.h node/base/markup.h node/incident/page.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
   'node/model: node/model/ node/base/markup.h cluster/'
-  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h tools/control/fault_targets.h node/api/answer_faults.h node/incident/ node/power/ tools/check/ storage/ cluster/'
+  'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h node/incident/ node/power/ tools/check/ tools/control/ storage/ cluster/'
+  'tools/control: tools/control/ tools/base/errors.h node/power/ cluster/'
 )
 
 # order TOP FOLDER...: each folder of TOP may include itself, the folders before it, and $below.
@@ -66,7 +67,7 @@ below+=' cluster/[a-z_]+[.]h'
 order cluster fault member windows_log
 below='cluster/ storage/'
 order node base power model incident journal guard http transport volume hypervisor loop faults api page runtime
-order tools base check backend scenario analysis windows cli dev
+order tools base check control backend scenario analysis windows cli dev
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes
 # kept.

@@ -149,6 +149,9 @@ const std::vector<PlantedMistake>& planted_mistakes() {
       {Mistake::kIgnoreWaits, "ignore-waits",
        "A hypervisor does not report that its guests wait for their disks or for pages.",
        "Reports: a VM is available only while its guest makes progress", "S42 S43"},
+      {Mistake::kCountStoppingVote, "count-stopping-vote",
+       "The quorum check of `node stop` counts the vote of the node that is being stopped.",
+       "Operations: a stop that is not forced keeps the quorum", "S44"},
   };
   return kTable;
 }

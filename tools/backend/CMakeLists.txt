@@ -24,12 +24,9 @@ add_library(launcher STATIC
   supervisor.cc
   tie.cc
   watchdog.cc
-  operations/aimed_fault.cc
   operations/cluster_evidence.cc
   operations/fault_injector.cc
   operations/members.cc
-  operations/node_commands.cc
-  operations/node_stop.cc
   operations/operation_lock.cc
   operations/recovery.cc
   operations/reset.cc
@@ -37,6 +34,7 @@ add_library(launcher STATIC
   operations/snapshot.cc
   operations/store_content.cc
   operations/store_dump.cc
+  operations/supervised_cluster.cc
   processes/cluster_network.cc
   processes/evidence.cc
   processes/fault_commands.cc

@@ -11,15 +11,13 @@
 #include "node/api/routes.h"
 #include "node/base/past_time.h"
 #include "node/incident/render.h"
-#include "tools/backend/client/computers.h"
-#include "tools/backend/client/intercepted_command.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/clock.h"
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/operations/fault_injector.h"
-#include "tools/backend/operations/node_commands.h"
 #include "tools/backend/operations/reset.h"
 #include "tools/backend/operations/snapshot.h"
+#include "tools/backend/operations/supervised_cluster.h"
 
 namespace failsim::cli {
 namespace {
@@ -88,26 +86,6 @@ Perform heal_all_route(ControlRequest& /*request*/) {
 
 // ---- Nodes --------------------------------------------------------------------------------------
 
-json::value perform_on_node(const request::Typed& command, Client& client) {
-  const ClusterDirectory& directory = client.directory();
-  const std::string& typed = command.words.front();
-  const bool starts = command.verb == "node start";  // The supervisor may not know a new node yet.
-  const NodeId member = starts ? kNoNode : node_number(directory, typed);
-  const std::string name = directory.names().canonical(typed);
-  pid_t pid = 0;
-  perform_intercepted(directory, command, [&] {
-    if (command.verb == "node kill") {
-      pid = cut_power(directory, member);
-    } else if (command.verb == "node cancel-shutdown") {
-      cancel_shutdown(directory, member);
-      pid = process_of_node(directory, name).value_or(NodeProcess()).pid;
-    } else {
-      pid = starts ? run_node_start(client, command).pid : run_node_stop(client, command).pid;
-    }
-  });
-  return {{"node", name}, {"pid", pid}};
-}
-
 // Each field that routes.cc declares for the body is an option of the command.
 Perform node_route(ControlRequest& request) {
   request::Typed command{request.command, {request.name}, {}};
@@ -121,7 +99,7 @@ Perform node_route(ControlRequest& request) {
           std::to_string(request.milliseconds(field.name) / kMillisecond) + "ms";
     }
   }
-  return std::bind_front(perform_on_node, command);
+  return [command](Client& client) { return to_json(perform_node_command(client, command)); };
 }
 
 // ---- Waits and explanations ---------------------------------------------------------------------

@@ -1,5 +1,8 @@
 #include "tools/backend/machine_commands.h"
 
+#include <algorithm>
+#include <array>
+
 #include "node/journal/record_journal.h"
 #include "tools/backend/supervisor.h"
 
@@ -11,47 +14,30 @@ Error unknown_command() {
           "Use failsim and failsim-node of the same version."};
 }
 
-std::optional<Error> start_machine(Backend& backend, node::Power& power, NodeId node,
-                                   const std::string& name, const json::object& command) {
-  const node::ComputerStatus status = power.status(node);
-  const RunningProcesses running{{}, backend.running()};
-  if (status.state == node::ComputerState::kOn && status.service) {
-    return Error{Code::kInvalidState,
-                 name + " is already running as process " +
-                     std::to_string(running.find(node_name(node))->process.pid) + ".",
-                 "See it with: failsim node show " + name};
-  }
-  if (status.is_on()) {
-    if (auto refusal = power.service_start_refusal(node)) return refusal;
-  } else if (command.contains("boots") && !power.boots_at_once(node)) {
-    power.boot(node);
-    return std::nullopt;
-  }
-  backend.start(node, static_cast<Start>(number_in(command, "how")));
-  power.cut(node);
-  return std::nullopt;
-}
-
-std::optional<Error> stop_machine(node::Power& power, NodeId node, const std::string& verb,
-                                  const json::object& command) {
-  if (verb == "cancel-shutdown") return power.cancel_shutdown(node);
-  if (verb == "stop-service") return power.stop_service(node);
-  if (verb == "shut-down") {
-    node::Power::Shutdown shutdown{command.at("restarts").as_bool()};
-    if (command.contains("delay_ns")) shutdown.delay = command.at("delay_ns").to_number<Duration>();
-    shutdown.protects_quorum = flag_in(command, "protects_quorum");
-    return power.shut_down(node, shutdown);
-  }
-  if (verb != "cut-power") return unknown_command();
-  power.cut(node);
-  return std::nullopt;
-}
+// These are in the order of MachineOrder::Kind.
+constexpr std::array<std::string_view, 6> kMachineVerbs = {
+    "start", "shut-down", "cancel-shutdown", "stop-service", "cut-power", "reset-power"};
 
 }  // namespace
 
+json::object machine_command(const control::MachineOrder& order) {
+  json::object command = {{"command", kMachineVerbs.at(static_cast<std::size_t>(order.kind))},
+                          {"node", node_name(order.member)},
+                          {"how", static_cast<std::uint64_t>(order.how)},
+                          {"restarts", order.shutdown.restarts},
+                          {"protects_quorum", order.shutdown.protects_quorum}};
+  if (order.boots) command["boots"] = true;
+  if (order.shutdown.delay) command["delay_ns"] = *order.shutdown.delay;
+  return command;
+}
+
 void perform_machine_command(const BackendHost& host, Backend& backend, const std::string& verb,
                              const json::object& command) {
-  if (verb == "reset-power") return backend.use_power(&node::Power::reset);
+  using Kind = control::MachineOrder::Kind;
+  const auto* const known = std::ranges::find(kMachineVerbs, verb);
+  if (known == kMachineVerbs.end()) fail(unknown_command());
+  const auto kind = static_cast<Kind>(known - kMachineVerbs.begin());
+  if (kind == Kind::kResetPower) return backend.use_power(&node::Power::reset);
   const ClusterDirectory& directory = host.options().directory;
   const std::string name = directory.names().canonical(text_in(command, "node"));
   const std::optional<NodeId> node = directory.member_named(name);
@@ -61,11 +47,20 @@ void perform_machine_command(const BackendHost& host, Backend& backend, const st
          "The cluster is being taken down, so " + name + " is not started or stopped.",
          "Start the cluster again with: failsim up");
   }
-  backend.use_power([&, id = *node](node::Power& power) {
-    const std::optional<Error> error = verb == "start"
-                                           ? start_machine(backend, power, id, name, command)
-                                           : stop_machine(power, id, verb, command);
-    if (error) fail(*error);
+  control::MachineOrder order{
+      kind,
+      *node,
+      static_cast<Start>(number_in(command, "how"_opt)),
+      command.contains("boots"),
+      {flag_in(command, "restarts"_opt), std::nullopt, flag_in(command, "protects_quorum"_opt)}};
+  if (command.contains("delay_ns"))
+    order.shutdown.delay = command.at("delay_ns").to_number<Duration>();
+  const RunningProcesses running{{}, backend.running()};
+  const RunningChild* const child = running.find(node_name(order.member));
+  backend.use_power([&](node::Power& power) {
+    const auto start = [&] { backend.start(order.member, order.how); };
+    const int pid = child == nullptr ? 0 : child->process.pid;
+    if (const auto error = control::obey(order, power, start, name, pid)) fail(*error);
   });
 }
 

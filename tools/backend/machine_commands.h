@@ -1,4 +1,4 @@
-// Performs the supervisor's commands that start and stop computers, on either backend.
+// The supervisor's commands that start and stop computers, on either backend.
 #pragma once
 
 #include <string>
@@ -7,7 +7,9 @@
 
 namespace failsim::cli {
 
-// tools/backend/client/control.h lists the commands. Throws a Failure for any other.
+// Returns the order in the form of the supervisor's protocol (tools/backend/client/control.h).
+json::object machine_command(const control::MachineOrder& order);
+// Performs such a command. Throws a Failure for any other.
 void perform_machine_command(const BackendHost& host, Backend& backend, const std::string& verb,
                              const json::object& command);
 

@@ -15,9 +15,13 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/launcher.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/tie.h"
 #include "tools/cli/migration_account.h"
 #include "tools/cli/stored_vm.h"
+#include "tools/control/computers.h"
+#include "tools/control/members.h"
 #include "tools/scenario/wait_command.h"
 
 namespace failsim::cli {
@@ -211,14 +215,17 @@ std::uint64_t Demo::start_migration(const std::string& name, const json::object&
 std::string Demo::kill_target() {
   const std::uint64_t boot = number_in(object_in(vm("web"), "guest"), "boot_id");
   progress_.phase("$ failsim migrate web --to node-2 --fault 'kill target' --during transfer");
-  AimedFault aimed(*client_, "web", {"kill target", fault::parse_breakpoint("transfer").value()});
+  SupervisedCluster cluster(*client_);
+  const fault::MigrationFault fault{"kill target", fault::parse_breakpoint("transfer").value()};
+  control::AimedFault aimed = control::aim_fault(cluster, "web", fault).get();
   const std::uint64_t job = start_migration("web", {{"to", "node-2"}});
-  const auto [strike, migration] = follow_struck_migration(*client_, aimed, "web", job, progress_);
+  const auto [strike, migration] =
+      follow_struck_migration(*client_, cluster, std::move(aimed), job, progress_);
   require(migration_exit(migration) == kExitOnSource, "the migration failed, and web is on node-1");
   require(number_in(object_in(vm("web"), "guest"), "boot_id") == boot, "web was not booted again");
   show_stored_failure();
   faults_of(*client_)->heal(strike.fault.id);
-  wait_until_up(*client_, "node-2");
+  control::wait_until_joined(cluster, 2, control::Joined::kUp).get();
   return "Failure; web stayed on node-1, and node-2 is Up again";
 }
 
@@ -297,7 +304,7 @@ std::string Demo::kill_owner() {
   const json::object before = vm("mail");
   require(text_in(before, "owner_node") == "node-3", "mail is on node-3");
   const auto killed = steady_clock::now();
-  end_node(directory_, "node-3", SIGKILL);
+  perform(*client_, control::cut_power, NodeId{3});
   progress_.phase("node-3: killed");
   const json::object after =
       wait_for_vm("mail", "runs on another node", [](const json::object& found) {
@@ -317,9 +324,8 @@ std::string Demo::kill_owner() {
 }
 
 std::string Demo::restart_node() {
-  const pid_t pid =
-      start_node(directory_, client_->description(), 3, context_.options().time_limit);
-  wait_until_up(*client_, "node-3");
+  const pid_t pid = perform(*client_, control::start_at_once, NodeId{3}, Start::kAsUsual).pid;
+  perform(*client_, control::wait_until_joined, NodeId{3}, control::Joined::kUp);
   return "node-3 is Up again as process " + std::to_string(pid);
 }
 

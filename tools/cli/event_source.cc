@@ -8,9 +8,9 @@
 #include "node/incident/account.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/node_process.h"
+#include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/operations/cluster_evidence.h"
-#include "tools/backend/operations/node_commands.h"
 
 namespace failsim::cli {
 namespace {

@@ -31,7 +31,7 @@ class AccountLines final : public PhaseLines {
   AccountLines(Client& client, std::string vm, std::uint64_t job, Progress& progress)
       : PhaseLines(client, job, progress), cluster_(client), vm_(std::move(vm)) {}
 
-  void print_strike(const Strike& strike) {
+  void print_strike(const control::Strike& strike) {
     for (const MigrationState phase : {MigrationState::kSetup, MigrationState::kDataTransfer}) {
       if (phase < strike.at.phase) print_line(name(phase), "");
     }
@@ -71,7 +71,7 @@ class AccountLines final : public PhaseLines {
 
 }  // namespace
 
-std::string strike_text(const Client& client, const Strike& strike) {
+std::string strike_text(const Client& client, const control::Strike& strike) {
   const bool has_percent = strike.at.phase == MigrationState::kDataTransfer;
   return fault::strike_phrase(strike.fault.order, client.directory().names()) +
          (has_percent ? " at " + std::to_string(strike.at.percent) + " %" : "");
@@ -83,13 +83,17 @@ void warn_of_move(Output& output, const json::value& row) {
   if (!warning.empty()) output.message("Warning: " + as_one_line(warning));
 }
 
-StruckMigration follow_struck_migration(Client& client, AimedFault& aimed, const std::string& vm,
-                                        std::uint64_t job, Progress& progress) {
+StruckMigration follow_struck_migration(Client& client, control::Cluster& cluster,
+                                        control::AimedFault aimed, std::uint64_t job,
+                                        Progress& progress) {
   set_interrupt_note("The fault was not injected, and the migration continues.\n");
+  const std::string vm = aimed.vm;
   AccountLines lines(client, vm, job, progress);
-  if (job == aimed.job_under_way()) lines.skip_past_events();
-  const Strike strike = aimed.strike(
-      job, [&progress](const json::object& migration) { progress.draw(progress_line(migration)); });
+  if (job == aimed.job_under_way) lines.skip_past_events();
+  const auto draw = [&] {
+    if (progress.on_terminal()) progress.draw(progress_line(migration_of_job(client, vm, job)));
+  };
+  const control::Strike strike = control::strike(cluster, std::move(aimed), job, draw).get();
   lines.print_strike(strike);
   return {strike, follow_migration(client, vm, job, lines)};
 }

@@ -8,22 +8,24 @@
 #include <cstdint>
 #include <string>
 
+#include "tools/backend/client/client.h"
 #include "tools/backend/client/output.h"
-#include "tools/backend/operations/aimed_fault.h"
+#include "tools/control/migrations.h"
 
 namespace failsim::cli {
 
 struct StruckMigration {
-  Strike strike;
+  control::Strike strike;
   json::object migration;
 };
 
 // Returns when the migration has ended. If the fault never strikes, it throws a Failure.
-StruckMigration follow_struck_migration(Client& client, AimedFault& aimed, const std::string& vm,
-                                        std::uint64_t job, Progress& progress);
+StruckMigration follow_struck_migration(Client& client, control::Cluster& cluster,
+                                        control::AimedFault aimed, std::uint64_t job,
+                                        Progress& progress);
 
 // Returns a phrase such as "node-2 killed at 50 %".
-std::string strike_text(const Client& client, const Strike& strike);
+std::string strike_text(const Client& client, const control::Strike& strike);
 
 // Prints the `move_warning` of a VM or a group, if it has one.
 void warn_of_move(Output& output, const json::value& row);

@@ -6,7 +6,7 @@
 #include "cluster/diagnosis/diagnosis.h"
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
-#include "tools/backend/operations/node_commands.h"
+#include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/store_content.h"
 
 namespace failsim::cli {

@@ -28,6 +28,7 @@ add_library(scenario STATIC
   reader.cc
   request_text.cc
   requests.cc
+  run/commands.cc
   run/faults.cc
   run/interpreter.cc
   run/policy_checks.cc
@@ -39,9 +40,8 @@ add_library(scenario STATIC
   session.cc
   setup.cc
   step_reader.cc
-  virtual/migration_faults.cc
-  virtual/node_commands.cc
   virtual/operator.cc
+  virtual/simulated_cluster.cc
   virtual/survival.cc
   virtual/virtual_actions.cc
   virtual/virtual_faults.cc
@@ -50,7 +50,7 @@ add_library(scenario STATIC
   virtual/virtual_run.cc
   virtual/watched_condition.cc
   writer.cc)
-target_link_libraries(scenario PUBLIC cluster_file model sim yaml_files PRIVATE yaml-cpp project_options)
+target_link_libraries(scenario PUBLIC cluster_file control model sim yaml_files PRIVATE yaml-cpp project_options)
 
 add_library(wait_command STATIC wait_command.cc)
 target_link_libraries(wait_command PUBLIC process_stage)

@@ -222,6 +222,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   // A node that is to stay broken must not be in the middle of a boot when it is broken.
   Dice of_reboots = dice.split();
   if (drawn.left_broken.empty() && !plan.has_sequences && of_reboots.chance(40)) {
+    drawn.version = scenario::Version::k2;  // Version 1 forces every stop.
     for (Timed& step : draw_reboots(plan, drawn.topology, of_reboots)) {
       timed.push_back(std::move(step));
     }

@@ -11,7 +11,6 @@ add_library(cluster_client STATIC
   http.cc
   intercepted_command.cc
   lockstep_client.cc
-  migration_control.cc
   node_process.cc
   nodes.cc
   output.cc
@@ -20,4 +19,4 @@ add_library(cluster_client STATIC
   request_call.cc
   silence.cc
   tasks.cc)
-target_link_libraries(cluster_client PUBLIC tools_base action_journal http_client power)
+target_link_libraries(cluster_client PUBLIC tools_base control action_journal http_client power)

@@ -12,6 +12,8 @@
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/record_section.h"
+#include "tools/backend/operations/supervised_cluster.h"
+#include "tools/control/members.h"
 
 namespace failsim::whatif {
 namespace {
@@ -157,8 +159,8 @@ void finish_import(cli::Client& client, const ClusterFile& file, const ClusterSt
   if (!name_warnings(file).empty()) keep_names(client.directory(), file.names);
   for (const auto& [id, node] : state.nodes()) wait_for_guests(client, state, *node);
   const NodeId witness = state.cluster().witness();
-  if (witness != kNoNode) cli::wait_until_counted(client, node_name(witness));
-  if (!cli::wait_for_votes(client)) {
+  if (witness != kNoNode) cli::perform(client, control::wait_until_counted, witness);
+  if (!cli::perform(client, control::wait_for_votes)) {
     cli::fail(Code::kTimeout, "The votes of the cluster are still changing.",
               "See what is missing: failsim explain quorum");
   }

@@ -8,6 +8,9 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/operations/supervised_cluster.h"
+#include "tools/control/computers.h"
+#include "tools/control/members.h"
 
 namespace failsim::cli {
 namespace {
@@ -49,9 +52,10 @@ void put_aside(Client& client, NodeId member) {
 
 }  // namespace
 
-void follow_members(Client& client, const std::string& asked_for) {
+void admit_members(Client& client, const std::string& asked_for) {
   const ClusterDirectory& directory = client.directory();
-  if (!wait_for_votes(client)) {
+  // Only the seats tell a client who the members are, and these change one at a time.
+  if (!perform(client, control::wait_for_votes)) {
     fail(Code::kTimeout, "The change was accepted, but the quorum votes have not changed yet.",
          "See what is missing: failsim explain quorum");
   }
@@ -66,14 +70,14 @@ void follow_members(Client& client, const std::string& asked_for) {
     if (generation != directory.generation(member) && !flag_in(row, "has_joined")) {
       if (directory.member_named(node_name(member))) put_aside(client, member);
       make_member(directory, member, text_in(row, "name"), generation);
-      start_node(directory, client.description(), member, client.limit());
+      perform(client, control::start_at_once, member, Start::kAsUsual);
       continue;
     }
     const bool stays_aside =
         directory.is_evicted(member) && !is_witness(member) && !is_member(row, asked_for);
     if (stays_aside || directory.member_named(node_name(member))) continue;
     make_member(directory, member, text_in(row, "name"));
-    start_node(directory, client.description(), member, client.limit());
+    perform(client, control::start_at_once, member, Start::kAsUsual);
   }
 }
 

@@ -12,7 +12,9 @@
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/base/spawn.h"
+#include "tools/control/computers.h"
 
 namespace failsim::cli {
 namespace {
@@ -28,7 +30,7 @@ class Resetting {
   ResetDone run() {
     done_.faults = heal();
     remove_records();  // A disabled Cluster service would not start.
-    reset_power(client_);
+    perform(client_, control::reset_power);
     if (!poll_until_true(client_, client_.limit(), [this] { return try_to_finish(); })) {
       fail(Code::kTimeout,
            "The cluster has not finished resetting after " +
@@ -89,7 +91,7 @@ class Resetting {
     for (const NodeId member : directory.members()) {
       if (runs_service(directory, member)) continue;
       nodes_.insert(directory.names().node(member));
-      start_node(directory, client_.description(), member, client_.limit());
+      perform(client_, control::start_at_once, member, Start::kAsUsual);
     }
   }
 

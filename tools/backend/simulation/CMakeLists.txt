@@ -11,6 +11,7 @@ add_library(sim STATIC
   host.cc
   injector.cc
   machine_faults.cc
+  machine_orders.cc
   network.cc
   post_copy.cc
   postponed.cc

@@ -9,6 +9,7 @@
 #include "storage/recording.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/machine_commands.h"
+#include "tools/backend/simulation/machine_orders.h"
 #include "tools/backend/simulation/world_evidence.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/supervisor.h"
@@ -190,21 +191,10 @@ void VirtualBackend::admit(NodeId member) {
 
 void VirtualBackend::start(NodeId member, Start how) {
   admit(member);
-  const bool was_on = world_.is_on(member);
-  std::optional<Error> error = world_.disk(member).refused();
-  if (error) fail(*error);
-  if (how == Start::kFromBackup) {
-    error =
-        world_.start_forcing_quorum(member, &read_database(directory_.backup_file()).recovered());
-  } else if (how == Start::kForcingQuorum) {
-    error = world_.start_forcing_quorum(member);
-  } else if (how == Start::kPreventingQuorum) {
-    world_.start_preventing_quorum(member);
-  } else {
-    world_.start(member);
-  }
-  if (error && was_on) world_.crash_service(member, sim::World::Evidence::kReported);
-  if (error && !was_on) world_.kill(member, sim::World::Evidence::kReported);
+  std::optional<Recording> backup;
+  if (how == Start::kFromBackup) backup = read_database(directory_.backup_file());
+  const std::optional<Error> error =
+      sim::start_member(world_, member, how, backup ? &backup->recovered() : nullptr);
   follow();
   if (error) fail(*error);
 }
@@ -227,13 +217,15 @@ bool VirtualBackend::signal(const json::object& command) {
   const NodeId member = member_in(command);
   if (!world_.is_on(member) || command.at("instance") != world_.boot_of(member)) return false;
   const int number = command.at("signal").to_number<int>();
-  world_.note(incident::signal_note(number, member));
-  if (number == SIGKILL) {
-    world_.kill(member, sim::World::Evidence::kReported);
-  } else if (number == SIGTERM) {
-    world_.leave(member);
-  } else if ((number == SIGSTOP) != world_.is_stopped(member)) {
-    number == SIGSTOP ? world_.stop(member) : world_.cont(member);
+  using enum control::Signal;
+  if (number == SIGSTOP) {
+    world_.note(incident::signal_note(number, member));
+    if (!world_.is_stopped(member)) world_.stop(member);
+  } else {
+    sim::signal_member(world_, member,
+                       number == SIGKILL   ? kKill
+                       : number == SIGTERM ? kLeave
+                                           : kThaw);
   }
   follow();
   return true;

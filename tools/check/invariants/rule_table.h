@@ -131,6 +131,10 @@ inline constexpr Rule kRules[] = {
      "or the cluster has not had time to learn otherwise",
      "This invariant is checked only in the simulation with the quick pace, until a wall clock is "
      "wrong"},
+    {"S44",
+     "A stop or restart of a node that is not forced leaves a majority of the voters running",
+     "This invariant is checked only in simulated scenarios, while the leader reaches every voter "
+     "that runs"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

@@ -3,11 +3,13 @@
 #include "storage/backup.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/computer_records.h"
-#include "tools/backend/operations/members.h"
 #include "tools/backend/operations/store_content.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/base/draft.h"
 #include "tools/cli/verb.h"
+#include "tools/control/computers.h"
+#include "tools/control/members.h"
 
 namespace failsim::cli {
 namespace {
@@ -59,12 +61,14 @@ int restore_backup(Context& context, const Arguments& arguments) {
   const DraftGuard guard(directory.backup_file());
   replace_file(directory.backup_file(),
                encode_recording_start(backup.value().config(), database, 0));
-  start_node(directory, description, node, context.options().time_limit, Start::kFromBackup);
-  wait_for_known_leader(context.client(), node);
-  follow_members(context.client());
+  SupervisedCluster cluster(context.client());
+  control::start_at_once(cluster, node, Start::kFromBackup).get();
+  control::wait_for_leader(cluster, node).get();
+  cluster.admit_members("");
   replace_computer_records(directory, computers);
+  control::wait_until_joined(cluster, node, control::Joined::kUp).get();
+  control::wait_for_rejoins(cluster).get();
   const std::string name = context.names().node(node);
-  wait_until_up(context.client(), name);
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", name}});
   } else {

@@ -13,6 +13,7 @@
 #include "tools/backend/launcher.h"
 #include "tools/backend/operations/reset.h"
 #include "tools/backend/operations/snapshot.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/tie.h"
 #include "tools/base/readable.h"
 #include "tools/check/wording.h"
@@ -21,6 +22,7 @@
 #include "tools/cli/listing.h"
 #include "tools/cli/status_text.h"
 #include "tools/cli/verb.h"
+#include "tools/control/drain.h"
 
 namespace failsim::cli {
 namespace {
@@ -127,7 +129,8 @@ int up(Context& context, const Arguments& arguments) {
 int down(Context& context, const Arguments& arguments) {
   const ClusterDirectory directory = context.directory();
   const ClusterDescription description = context.description();
-  if (arguments.flag("--offline") && directory.processes()) take_groups_offline(context.client());
+  if (arguments.flag("--offline") && directory.processes())
+    perform(context.client(), control::take_groups_offline, false);
   const bool ran = take_down(directory);
   const bool is_purged = arguments.flag("--purge");
   if (is_purged) purge(directory);

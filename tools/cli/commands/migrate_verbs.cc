@@ -7,9 +7,10 @@
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
 #include "node/model/classes.h"
-#include "tools/backend/client/migration_control.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
+#include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/base/readable.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/migration_account.h"
@@ -217,18 +218,20 @@ int break_migration(Context& context, const std::string& verb, const Arguments& 
   }
   const std::string vm = arguments.text("VM");
   Client& client = context.client();
-  AimedFault aimed(client, vm, *fault.value());
-  const std::uint64_t job =
-      verb == "migrate" ? task_in(client.write(call_of(request_typed(context, verb, arguments))))
-                        : aimed.job_under_way();
+  SupervisedCluster cluster(client);
+  control::AimedFault aimed = control::aim_fault(cluster, vm, *fault.value()).get();
+  const std::uint64_t job = verb == "migrate"
+                                ? cluster.ask(request_typed(context, verb, arguments)).get().task()
+                                : aimed.job_under_way;
   if (arguments.flag("--no-wait")) {
-    const std::string struck = strike_text(client, aimed.strike(job));
-    if (!context.json()) context.output().message(vm + ": " + struck);
+    const control::Strike strike = control::strike(cluster, std::move(aimed), job, nullptr).get();
+    context.output().message(vm + ": " + strike_text(client, strike));
     return show_job(context, job);
   }
   Progress progress(!context.json(), true);
-  auto [strike, migration] = follow_struck_migration(client, aimed, vm, job, progress);
-  const bool is_active = aimed.is_still_active(strike);
+  auto [strike, migration] =
+      follow_struck_migration(client, cluster, std::move(aimed), job, progress);
+  const bool is_active = control::is_still_active(*faults_of(client), *fault.value(), strike);
   if (context.json()) {
     migration["fault"] = json::object{{"id", strike.fault.id},
                                       {"order", fault::to_text(strike.fault.order)},
@@ -259,7 +262,8 @@ Verb suspend_or_resume_verb(const std::string& verb, const std::string& help) {
   const auto run = [verb](Context& context, const Arguments& arguments) {
     const RequestedState state = *request::requested_state_of_command(verb);
     const std::string vm = arguments.text("VM");
-    const json::object migration = suspend_or_resume(context.client(), vm, state);
+    const TaskId job = perform(context.client(), control::suspend_or_resume, vm, state);
+    const json::object migration = migration_of_job(context.client(), vm, job);
     if (context.json()) {
       context.output().data(migration);
     } else if (state == RequestedState::kSuspend) {

@@ -1,22 +1,18 @@
 // node list, show, add, evict, pause, resume, kill, start and stop.
-#include <csignal>
-
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/typed.h"
 #include "node/model/classes.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
-#include "tools/backend/client/intercepted_command.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
 #include "tools/backend/client/tasks.h"
-#include "tools/backend/operations/members.h"
-#include "tools/backend/operations/node_commands.h"
-#include "tools/backend/operations/node_stop.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/problem_source.h"
 #include "tools/cli/verb.h"
+#include "tools/control/nodes.h"
 
 namespace failsim::cli {
 namespace {
@@ -132,23 +128,16 @@ int show_node(Context& context, const Arguments& arguments) {
   fail(Code::kNodeNotFound, "The cluster does not list " + name + ".", "See: failsim node list");
 }
 
-void report(Context& context, const std::string& name, pid_t pid, const std::string& what) {
-  const std::string process = pid == 0 ? "" : " (process " + std::to_string(pid) + ")";
-  context.output().message(name + process + " " + what + ".");
-  if (context.json()) context.output().data(json::object{{"node", name}, {"pid", pid}});
-}
-
-int kill(Context& context, const Arguments& arguments) {
-  const std::string name = member_in(context, arguments);
-  const NodeId member = node_number(context.directory(), name);
-  pid_t pid = 0;
-  perform_intercepted(context.directory(), {"node kill", {name}, {}},
-                      [&] { pid = cut_power(context.directory(), member); });
-  report(context, name, pid, "was killed");
-  return 0;
-}
-
-std::string outcome_of_stop(const request::Typed& command) {
+std::string outcome_phrase(const request::Typed& command, const control::NodeOutcome& node) {
+  if (command.verb == "node kill") return "was killed";
+  if (command.verb == "node cancel-shutdown") return "stays on";
+  if (command.verb == "node start") {
+    return node.was_running ? "has joined"
+           : node.pid == 0  ? "is booting"
+           : command.has("--force-quorum")
+               ? "is running, and its copy of the cluster database is now authoritative"
+               : "runs";
+  }
   const bool restarts = command.verb == "node restart";
   if (command.has("--service")) return "has stopped its Cluster service";
   if (command.has("--delay")) {
@@ -158,24 +147,13 @@ std::string outcome_of_stop(const request::Typed& command) {
   return restarts ? "has restarted" : "has stopped";
 }
 
-int stop(const std::string& verb, Context& context, const Arguments& arguments) {
-  const std::string name = member_in(context, arguments);
+int control_node(const std::string& verb, Context& context, const Arguments& arguments) {
   const request::Typed command = command_typed(verb, arguments);
-  StoppedNode node;
-  perform_intercepted(context.directory(), command,
-                      [&] { node = run_node_stop(context.client(), command); });
+  const control::NodeOutcome node = perform_node_command(context.client(), command);
   if (!node.drain_problem.empty()) context.output().message(node.drain_problem);
-  report(context, name, node.pid, outcome_of_stop(command));
-  return 0;
-}
-
-int keep_on(Context& context, const Arguments& arguments) {
-  const std::string name = member_in(context, arguments);
-  const NodeId member = node_number(context.directory(), name);
-  perform_intercepted(context.directory(), {"node cancel-shutdown", {name}, {}},
-                      [&] { cancel_shutdown(context.directory(), member); });
-  const pid_t pid = process_of_node(context.directory(), name).value_or(NodeProcess()).pid;
-  report(context, name, pid, "stays on");
+  const std::string process = node.pid == 0 ? "" : " (process " + std::to_string(node.pid) + ")";
+  context.output().message(node.name + process + " " + outcome_phrase(command, node) + ".");
+  if (context.json()) context.output().data(to_json(node));
   return 0;
 }
 
@@ -201,34 +179,27 @@ bool cluster_has_quorum(Client& client) {
 }
 
 int start(Context& context, const Arguments& arguments) {
-  const request::Typed command = command_typed("node start", arguments);
-  if (const auto error = request::usage_error(command)) fail_usage(error->message, error->next);
+  control::start_of(
+      command_typed("node start", arguments));  // A usage error precedes the question.
   if (arguments.flag("--force-quorum") && !context.json() && cluster_has_quorum(context.client())) {
     context.confirm(
         "The cluster has quorum, so there is no need to force it. Forcing quorum "
         "restarts every VM, and discards the changes that " +
         member_in(context, arguments) + " does not have.");
   }
-  StartedNode node;
-  perform_intercepted(context.directory(), command,
-                      [&] { node = run_node_start(context.client(), command); });
-  report(context, node_in(context, arguments), node.pid,
-         node.was_running ? "has joined"
-         : node.pid == 0  ? "is booting"
-         : arguments.flag("--force-quorum")
-             ? "is running, and its copy of the cluster database is now authoritative"
-             : "runs");
-  return 0;
+  return control_node("node start", context, arguments);
 }
 
 int add_node(Context& context, const Arguments& arguments) {
   Client& client = context.client();
+  SupervisedCluster cluster(client);
   const std::string name =
-      arguments.given("NAME") ? arguments.text("NAME") : text_in(quorum_of(client), "next_node");
-  client.write(call_of(request_typed(context, "node add", arguments.with("NAME", name))));
-  follow_members(client, name);
-  wait_until_up(client, name);
-  wait_until_counted(client, name);
+      arguments.given("NAME") ? arguments.text("NAME") : cluster.quorum().next_node;
+  control::change_members(cluster, request_typed(context, "node add", arguments.with("NAME", name)))
+      .get();
+  const NodeId node = cluster.member_named(name);
+  control::wait_until_joined(cluster, node, control::Joined::kUp).get();
+  control::wait_until_counted(cluster, node).get();
   if (context.json()) {
     context.output().data(client.get("/v1/nodes/" + name));
   } else {
@@ -247,14 +218,11 @@ std::vector<Argument> add_arguments() {
 
 int evict_node(Context& context, const Arguments& arguments) {
   Client& client = context.client();
-  const auto call = call_of(request_typed(context, "node evict", arguments));
-  const json::value answer = [&] {
-    const OperationLock lock = lock_for_eviction(client, node_in(context, arguments));
-    return client.write(call);
-  }();
-  const auto task = wait_for_task(client, task_in(answer));
+  SupervisedCluster cluster(client);
+  const pb::Request request = request_typed(context, "node evict", arguments);
+  const auto task = wait_for_task(client, control::request_members(cluster, request).get().task());
   require_success(task);
-  follow_members(client);
+  cluster.admit_members("");
   if (context.json()) {
     context.output().data(task);
   } else {
@@ -354,22 +322,25 @@ std::vector<Verb> node_verbs() {
        arguments_of("node clear-quarantine", {}), "  failsim node clear-quarantine node-2\n",
        let_join},
       {"node kill", "Kill a node's process (SIGKILL) and wait until it has exited",
-       arguments_of("node kill", {}), "  failsim node kill node-2\n", kill},
+       arguments_of("node kill", {}), "  failsim node kill node-2\n",
+       std::bind_front(control_node, "node kill")},
       {"node start", "Start a stopped node and wait until it is Up", arguments_of("node start", {}),
        "  failsim node start node-2\n", start},
       {"node stop",
        "Stop a node's process with SIGTERM and wait until the process has exited. The node is "
        "drained first if `DrainOnShutdown` is 1",
        arguments_of("node stop", {}), "  failsim node stop node-2\n",
-       std::bind_front(stop, "node stop")},
+       std::bind_front(control_node, "node stop")},
       {"node restart",
-       "Stop a node as `node stop` does, boot its computer, and wait until the node is Up. The boot "
+       "Stop a node as `node stop` does, boot its computer, and wait until the node is Up. The "
+       "boot "
        "takes `RebootTime`",
        arguments_of("node restart", {}),
        "  failsim node restart node-2\n  failsim node restart node-2 --force --delay 5m\n",
-       std::bind_front(stop, "node restart")},
+       std::bind_front(control_node, "node restart")},
       {"node cancel-shutdown", "Cancel a shutdown or restart that was scheduled with `--delay`",
-       arguments_of("node cancel-shutdown", {}), "  failsim node cancel-shutdown node-2\n", keep_on},
+       arguments_of("node cancel-shutdown", {}), "  failsim node cancel-shutdown node-2\n",
+       std::bind_front(control_node, "node cancel-shutdown")},
       task_verb("node set", "Change the memory of a node", " was resized.",
                 "node-2 --memory 512GB"),
   };

@@ -1,38 +1,27 @@
 // The commands `cluster stop` and `cluster start`. Unlike `down` and `up`, they leave the
 // supervisor and the gateway running, so a remote client can use them.
 #include "tools/backend/client/intercepted_command.h"
-#include "tools/backend/operations/node_commands.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/cli/verb.h"
+#include "tools/control/nodes.h"
 
 namespace failsim::cli {
 namespace {
 
-int report_power(Context& context, const std::string& outcome, const json::array& nodes) {
-  context.output().message("Cluster " + context.description().name + outcome);
-  if (context.json()) context.output().data(json::object{{"nodes", nodes}});
-  return 0;
-}
-
-request::Typed cluster_power_command(const std::string& verb, const Arguments& arguments) {
+int change_power(const std::string& verb, Context& context, const Arguments& arguments) {
+  const bool stops = verb == "cluster stop";
   request::Typed command{verb, {}, {}};
   if (arguments.flag("--service")) command.options["--service"] = "true";
-  return command;
-}
-
-int stop_cluster(Context& context, const Arguments& arguments) {
   json::array nodes;
-  perform_intercepted(context.directory(), cluster_power_command("cluster stop", arguments), [&] {
-    nodes = stop_all_nodes(context.client(), arguments.flag("--service"));
+  perform_intercepted(context.directory(), command, [&] {
+    const auto operation = stops ? control::stop_all_nodes : control::start_all_nodes;
+    for (const NodeId node : perform(context.client(), operation, arguments.flag("--service")))
+      nodes.emplace_back(context.names().node(node));
   });
-  return report_power(context, " has stopped.", nodes);
-}
-
-int start_cluster(Context& context, const Arguments& arguments) {
-  json::array nodes;
-  perform_intercepted(context.directory(), cluster_power_command("cluster start", arguments), [&] {
-    nodes = start_all_nodes(context.client(), arguments.flag("--service"));
-  });
-  return report_power(context, " runs.", nodes);
+  context.output().message("Cluster " + context.description().name +
+                           (stops ? " has stopped." : " runs."));
+  if (context.json()) context.output().data(json::object{{"nodes", nodes}});
+  return 0;
 }
 
 }  // namespace
@@ -47,13 +36,13 @@ std::vector<Verb> power_verbs() {
            "Take every group offline with its `OfflineAction`, and stop all nodes",
            {flag("--service", "Stop only the Cluster service, and leave the computers on")},
            "  failsim cluster stop\n",
-           stop_cluster},
+           std::bind_front(change_power, "cluster stop")},
           {"cluster start",
            "Start all nodes that do not run. The groups that were online start again",
            {flag("--service",
                  "Start the Cluster service on the computers that are on, and boot no other")},
            "  failsim cluster start\n",
-           start_cluster}};
+           std::bind_front(change_power, "cluster start")}};
 }
 
 }  // namespace failsim::cli

@@ -3,8 +3,9 @@
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/request_call.h"
-#include "tools/backend/operations/members.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/cli/verb.h"
+#include "tools/control/members.h"
 #include "tools/scenario/virtual/survival.h"
 
 namespace failsim::cli {
@@ -35,10 +36,10 @@ int show_quorum(Context& context, const Arguments&) {
 }
 
 int set_quorum(Context& context, const Arguments& arguments) {
-  context.client().write(call_of(request_typed(context, "quorum set", arguments)));
-  follow_members(context.client());
-  const std::string witness = text_in(object_in(quorum_of(context.client()), "witness"), "name");
-  if (process_of_node(context.directory(), witness)) wait_until_counted(context.client(), witness);
+  SupervisedCluster cluster(context.client());
+  control::change_members(cluster, request_typed(context, "quorum set", arguments)).get();
+  const NodeId last = cluster.quorum().seats.back().id;
+  if (is_witness(last) && cluster.process(last)) control::wait_until_counted(cluster, last).get();
   return show_quorum(context, arguments);
 }
 

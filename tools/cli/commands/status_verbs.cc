@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "tools/backend/client/cluster_view.h"
+#include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/fault_injector.h"
-#include "tools/backend/operations/node_commands.h"
 #include "tools/cli/problem_source.h"
 #include "tools/cli/status_text.h"
 #include "tools/cli/verb.h"

@@ -8,8 +8,9 @@
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/node_stop.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/cli/verb.h"
+#include "tools/control/nodes.h"
 
 namespace failsim::cli {
 namespace {
@@ -63,34 +64,13 @@ void wait_for_repairs(Client& client) {
        "Upgrade again when 'failsim volume list' shows Healthy.");
 }
 
-void start_anew(Client& client, NodeId member) {
-  const std::string name = client.directory().names().node(member);
-  const Error refusal{
-      Code::kInvalidState,
-      "Without " + name +
-          " the cluster has no quorum, so it cannot be restarted while VMs are running.",
-      "Add a node or a witness, or: failsim down && failsim up --detach"};
-  NodeStop stop(client, name, refusal);
-  const std::string left = drain_for_restart(client, name);
-  if (!left.empty()) {
-    fail(Code::kInvalidState, name + " was not restarted. " + left,
-         "Drain the node and upgrade again, or resume it: failsim node resume " + name);
-  }
-  stop.finish([&] { shut_down(client, member, {}); });
-  start_node(client.directory(), client.description(), member, client.limit());
-  if (!is_witness(member)) {
-    wait_for_known_leader(client, member);
-    wait_until_up(client, name);
-  }
-  wait_until_counted(client, name);
-}
-
 int upgrade(Context& context, const Arguments&) {
   Client& client = context.client();
+  perform(client, control::wait_for_rejoins);
   json::array upgraded;
   for (const NodeId member : outdated_members(context.directory())) {
     wait_for_repairs(client);
-    start_anew(client, member);
+    perform(client, control::upgrade_member, member);
     context.output().message(context.names().node(member) + " is running the new version.");
     upgraded.emplace_back(context.names().node(member));
   }

@@ -7,7 +7,7 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "storage/observations.h"
-#include "tools/backend/operations/node_commands.h"
+#include "tools/backend/client/nodes.h"
 #include "tools/scenario/condition_count.h"
 #include "tools/scenario/event_tally.h"
 #include "tools/scenario/field.h"

@@ -7,6 +7,8 @@
 #include "node/incident/action_log.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/operations/supervised_cluster.h"
+#include "tools/control/computers.h"
 #include "tools/scenario/processes/process_actions.h"
 
 namespace failsim::cli {
@@ -56,16 +58,16 @@ void ProcessMachines::thaw(NodeId node) {
 }
 
 void ProcessMachines::begin_recovery(const std::set<NodeId>& /*left_broken*/) {
-  if (client_.directory().supervised()) return reset_power(client_);
-  const Performed restarted = bring_up(client_.directory(), netns_).get();
-  if (restarted.code != Code::kOk) fail(restarted.code, restarted.message, "");
+  if (client_.directory().supervised()) return perform(client_, control::reset_power);
+  const pb::Reply reply = bring_up(client_.directory(), netns_).get();
+  if (reply.code() != 0) fail(static_cast<Code>(reply.code()), reply.message(), "");
 }
 
 const ClusterState* ProcessMachines::start_members(const std::set<NodeId>& left_broken) {
   for (const NodeId member : client_.directory().members()) {
     if (left_broken.contains(member) || observer_.has_process(member)) continue;
     try {
-      start_node(client_.directory(), client_.description(), member, kActionLimit);
+      perform(client_, control::start_at_once, member, Start::kAsUsual);
     } catch (const Failure& failure) {
       // The supervisor may have started it first. The recovery check reports a node that stays
       // down.

@@ -9,12 +9,14 @@
 #include "cluster/base/units.h"
 #include "tools/backend/launcher.h"
 #include "tools/backend/operations/cluster_evidence.h"
+#include "tools/backend/operations/supervised_cluster.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_machines.h"
 #include "tools/scenario/processes/property_writer.h"
 #include "tools/scenario/processes/sampled_condition.h"
 #include "tools/scenario/processes/scenario_faults.h"
+#include "tools/scenario/run/commands.h"
 #include "tools/scenario/run/interpreter.h"
 
 namespace failsim::cli {
@@ -25,19 +27,6 @@ using scenario::Scenario;
 
 constexpr std::uint64_t kRecordLimitBytes = std::uint64_t{1} << 30;  // per process
 constexpr Duration kReplyCheckInterval = 2 * kMillisecond;
-
-// Each command has only some of these fields.
-pb::Reply as_reply(const Performed& performed) {
-  pb::Reply reply;
-  reply.set_code(static_cast<std::uint32_t>(performed.code));
-  reply.set_message(performed.message);
-  if (const json::object* body = performed.body.if_object()) {
-    reply.set_task(number_in(*body, "task"));
-    reply.set_return_value(static_cast<std::uint32_t>(enum_value_in(*body, "return_value")));
-    reply.set_job_state(static_cast<std::uint32_t>(enum_value_in(*body, "job_state")));
-  }
-  return reply;
-}
 
 // Each command runs on a thread of its own, and its reply is delivered during a wait.
 class ProcessBackend final : public scenario::Backend {
@@ -83,7 +72,7 @@ class ProcessBackend final : public scenario::Backend {
 
  private:
   struct Command {
-    std::future<Performed> result;
+    std::future<pb::Reply> result;
     Done done;
     bool disturbs_recovery = false;
   };
@@ -144,7 +133,11 @@ void ProcessBackend::perform(const Action& action, const Done& done) {
 
 void ProcessBackend::send(const pb::Request& request, const Done& done) {
   auto work = [request, client = new_command_client()]() mutable {
-    return result_of_call([&] { return client.write(call_of(request)); });
+    try {
+      return reply_in(client.write(call_of(request)));
+    } catch (const Failure& failure) {
+      return scenario::reply_of(failure.error);
+    }
   };
   commands_.push_front({std::async(std::launch::async, std::move(work)), done});
   deliver_when_ready(commands_.begin());
@@ -155,7 +148,7 @@ void ProcessBackend::deliver_when_ready(std::list<Command>::iterator command) {
     return machines_.call_after(kReplyCheckInterval,
                                 [this, command] { deliver_when_ready(command); });
   }
-  command->done(as_reply(command->result.get()));
+  command->done(command->result.get());
   commands_.erase(command);
 }
 

@@ -9,6 +9,7 @@
 #include "node/api/answer_faults.h"
 #include "tools/backend/simulation/writer.h"
 #include "tools/check/answer.h"
+#include "tools/scenario/run/commands.h"
 
 namespace failsim::scenario {
 namespace {
@@ -36,13 +37,6 @@ struct Operator::Question {
   Incarnation incarnation = 0;
 };
 
-void answer(const Operator::Done& done, Code code, const std::string& message) {
-  pb::Reply reply;
-  reply.set_code(static_cast<std::uint32_t>(code));
-  reply.set_message(message);
-  done(reply);
-}
-
 void Operator::ask(pb::Request request, Done done) {
   const request::Form* const form = request::form_of(request);
   const node::ScriptedAnswer scripted = node::take_scripted_answer(
@@ -53,7 +47,7 @@ void Operator::ask(pb::Request request, Done done) {
       world_.queue().after(delay, std::bind_front(late, reply));
     };
   }
-  if (scripted.error) return answer(done, scripted.error->code, scripted.error->message);
+  if (scripted.error) return done(reply_of(*scripted.error));
   auto question = std::make_shared<Question>();
   question->request = std::move(request);
   question->request.set_client("operator-" + std::to_string(++asked_));

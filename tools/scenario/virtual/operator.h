@@ -44,7 +44,4 @@ class Operator {
   NodeId preferred_ = kNoNode;  // who answered last
 };
 
-// Completes a command that gets no reply from the cluster.
-void answer(const Operator::Done& done, Code code, const std::string& message = "");
-
 }  // namespace failsim::scenario

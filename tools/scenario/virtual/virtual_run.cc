@@ -19,6 +19,10 @@ namespace {
 
 constexpr std::uint64_t kFaultStream = 0x6661756c7473u;
 
+Mistakes mistakes_of(const Scenario& scenario) {
+  return scenario.plant.empty() ? Mistakes() : Mistakes::named(scenario.plant).value();
+}
+
 sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions& options) {
   const Topology& topology = scenario.topology;
   sim::WorldConfig config;
@@ -52,7 +56,7 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   config.encode_messages = options.encodes_messages;
   config.trace_lines = options.trace_lines;
   config.sink = options.sink;
-  if (!scenario.plant.empty()) config.mistakes = Mistakes::named(scenario.plant).value();
+  config.mistakes = mistakes_of(scenario);
   if (scenario.imported.cluster) {
     cli::CreationOptions creation = creation_options(scenario);
     creation.seed = static_cast<std::uint32_t>(scenario.seed);
@@ -86,7 +90,8 @@ class VirtualBackend final : public Backend {
         machines_(world, scenario.version),
         faults_(world, scenario.seed ^ kFaultStream),
         operator_(world),
-        actions_(world, machines_.observer(), operator_, faults_, scenario.version) {}
+        actions_(world, machines_.observer(), operator_, faults_, scenario.version,
+                 mistakes_of(scenario)) {}
 
   VirtualActions& actions() { return actions_; }
 
@@ -94,8 +99,8 @@ class VirtualBackend final : public Backend {
   VirtualFaults& faults() override { return faults_; }
   void perform(const Action& action, const Done& done) override { actions_.start(action, done); }
   void send(const pb::Request& request, const Done& done) override { operator_.ask(request, done); }
-  void end_commands() override { actions_.give_up_waiting_faults(); }
-  bool is_down() const override { return actions_.is_cluster_down(); }
+  void end_commands() override { actions_.end_commands(); }
+  bool is_down() const override { return actions_.is_down(); }
   std::unique_ptr<BackgroundWriter> start_writer(const ObjectName& object,
                                                  std::uint64_t seed) override {
     return std::make_unique<VirtualWriter>(world_, object, seed);

@@ -6,7 +6,6 @@
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/fault_injector.h"
-#include "tools/backend/operations/node_commands.h"
 
 namespace failsim::cli::sweep {
 

@@ -9,6 +9,8 @@
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/rest.h"
+#include "tools/backend/operations/supervised_cluster.h"
+#include "tools/control/computers.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -164,7 +166,7 @@ void heal_lasting_faults(Client& client, const Run& run) {
         continue;
       }
       if (fault.effect == PerformedFault::Effect::kKeepsNodeDown && !runs_service(directory, *id))
-        begin_start(directory, client.description(), *id, Start::kAsUsual, true);
+        cli::perform(client, control::begin_start, *id, Start::kAsUsual, true);
       poll_until_true(patient, patient.limit(), [&] { return runs_service(directory, *id); });
       wait_until_booted(patient, node);
     }

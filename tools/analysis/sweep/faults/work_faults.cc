@@ -7,7 +7,6 @@
 #include "tools/analysis/sweep/faults/active_fault.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/node_commands.h"
 #include "tools/backend/operations/rest.h"
 
 namespace failsim::cli::sweep {
