@@ -103,7 +103,8 @@ TEST_F(RecordsOfComputers, AreInABackupButDoNotPassToTheSuccessorOfANode) {
   object("restore " + backup);
   EXPECT_EQ(features("node-3"), "DNS");
   EXPECT_EQ(features("node-2"), "");
-  for (const char* node : {"node-2", "node-3"}) wait_for_node(node, "Up");
+  for (const json::value& node : array("node list"))
+    EXPECT_EQ(enum_name_in(node.as_object(), "state"), "Up") << node;
   object("node evict node-3");
   object("node add node-3");
   EXPECT_EQ(features("node-3"), "");

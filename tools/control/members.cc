@@ -89,6 +89,14 @@ Task<> wait_until_joined(Cluster& cluster, NodeId node, Joined joined) {
        "Look for the cause with: failsim fault list, failsim logs " + name);
 }
 
+Task<> restore_from_backup(Cluster& cluster, NodeId node) {
+  co_await start_at_once(cluster, node, Start::kFromBackup);
+  co_await wait_for_leader(cluster, node);
+  cluster.admit_members("");
+  co_await wait_until_joined(cluster, node, Joined::kUp);
+  co_await wait_for_rejoins(cluster);
+}
+
 Task<> wait_for_rejoins(Cluster& cluster) {
   const Deadline deadline(cluster, 10 * kSecond);
   for (const NodeId member : cluster.members()) {

@@ -21,6 +21,10 @@ enum class Joined : std::uint8_t { kUp, kJoiningOrUp };
 // Returns when the node's present Cluster service has joined, or at once if there is no quorum that
 // could say so. Throws if the service ends or is quarantined.
 Task<> wait_until_joined(Cluster& cluster, NodeId node, Joined joined);
+// Forces quorum on the node with the backup that the caller has put in place, and returns when the
+// other members have rejoined.
+Task<> restore_from_backup(Cluster& cluster, NodeId node);
+
 // After a forced quorum, the other members discard their databases and restart. This gives them a
 // few seconds to rejoin, so that the next command finds them running. Some may be cut off.
 Task<> wait_for_rejoins(Cluster& cluster);

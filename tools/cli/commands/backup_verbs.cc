@@ -8,7 +8,6 @@
 #include "tools/backend/snapshot_files.h"
 #include "tools/base/draft.h"
 #include "tools/cli/verb.h"
-#include "tools/control/computers.h"
 #include "tools/control/members.h"
 
 namespace failsim::cli {
@@ -61,13 +60,8 @@ int restore_backup(Context& context, const Arguments& arguments) {
   const DraftGuard guard(directory.backup_file());
   replace_file(directory.backup_file(),
                encode_recording_start(backup.value().config(), database, 0));
-  SupervisedCluster cluster(context.client());
-  control::start_at_once(cluster, node, Start::kFromBackup).get();
-  control::wait_for_leader(cluster, node).get();
-  cluster.admit_members("");
+  perform(context.client(), control::restore_from_backup, node);
   replace_computer_records(directory, computers);
-  control::wait_until_joined(cluster, node, control::Joined::kUp).get();
-  control::wait_for_rejoins(cluster).get();
   const std::string name = context.names().node(node);
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", name}});
