@@ -237,6 +237,7 @@ int run(const RunOptions& options) {
   RocksStoreOptions store_options;
   if (options.faults) {
     switchboard.emplace(true_boottime_now, std::random_device()());
+    switchboard->spare_this_thread();
     auto created = SyncLedger::create(store_path(options.directory));
     if (!created) return refuse(created.error());
     ledger = created.take();

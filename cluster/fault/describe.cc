@@ -83,10 +83,23 @@ blocked traffic and writes continue immediately, unless another fault also block
 | `volume` | the Cluster Shared Volume (CSV), as one end of a link |
 | `web` | the guest of that VM |
 
-A fault that matches no target is rejected. A fault that names a node that is down is also rejected. A subset
-or a site stands for those of its nodes that run. Traffic
-on a link has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data`
+A fault that matches no target is rejected. A fault on nodes is also rejected if it names a node that is down, and a
+subset or a site stands for those of its nodes that run. A fault on links includes the links of nodes that are down.
+Traffic on a link has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data`
 (migrations). Traffic to the Cluster Shared Volume is not in any traffic class.
+
+## Faults and restarts
+
+A fault stays active when its node or the Cluster service restarts, and applies before the node sends or accepts
+anything. While the node is down, the fault is listed, can be healed, and expires. Only a `freeze` stops acting when
+its process ends. All faults end when the cluster is taken down or reset.
+
+```sh
+failsim fault inject isolate node-3 --for 10m
+failsim node kill node-3
+failsim node start node-3 --no-wait   # node-3 stays Down
+failsim fault heal --all              # node-3 joins
+```
 
 ## Power, disk and grey failures on real processes
 
@@ -99,7 +112,8 @@ on a link has one of three classes: `heartbeat`, `control` (Raft messages, reque
   on the older database all the same, it keeps that database when the fault heals.
 * A `grey` node or one with `api-cut` closes a client's connection without a response. It still serves `/v1/faults` and
   `/v1/commands`, so that the fault can be healed. A `grey` node also still receives the pages of a migration.
-* A fault that a node applies itself, such as `grey` or `link-flap`, ends there when the node's process dies.
+* A node that restarts during `no-descriptors` cannot connect to the other nodes until the fault ends.
+* A frozen node rejects `guest-crash` and `link-reset`. It takes over other faults when it resumes.
 
 ## How network faults are applied
 
@@ -124,8 +138,7 @@ constexpr std::string_view kPacketsText =
 * A fault drops or queues whole packets. Inside the kernel, one packet can carry up to 64 KiB of a TCP stream.
 * When netem flips a bit, the TCP or UDP checksum detects the error, and the packet is dropped. Without
   `--netns`, the checksum of failsim's message frame must detect the flipped bit.
-* Network faults stay active when a node dies and restarts. A failpoint is always applied by the process that
-  reaches the named point, even with `--netns`.
+* A failpoint is always applied by the process that reaches the named point, even with `--netns`.
 
 )";
 

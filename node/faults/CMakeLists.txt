@@ -3,6 +3,7 @@ target_sources(node_lib PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/blank_disk.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/failpoints.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/fault_desk.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/fault_files.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/faulty_disk.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/faulty_links.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/faulty_volume.cc

@@ -25,6 +25,10 @@ const char* text_of(pb::Request::NoteFault::What what) {
   }
 }
 
+void log_fault_error(const std::optional<Error>& error) {
+  if (error) log(Level::kError, "fault: " + error->message);
+}
+
 }  // namespace
 
 FaultDesk::FaultDesk(NodeId self, Incarnation incarnation, Switchboard& switchboard,
@@ -38,23 +42,47 @@ Result<FaultInForce> FaultDesk::inject(const std::string& order_line, std::uint6
                                        const std::string& by) {
   const Result<fault::Order> order = fault::parse_order(order_line);
   if (!order) return order.error();
-  const bool is_renewal = is_in_force(id);
+  const bool is_renewal = switchboard_.knows(id);
   const Result<FaultInForce> fault =
       switchboard_.inject(id == 0 ? own_id() : id, order.value(), by);
-  if (!fault || is_renewal) return fault;
+  if (!fault) return fault;
+  if (outside_.files && order.value().kind->lasts)
+    log_fault_error(outside_.files->write(self_, fault.value()));
+  if (is_renewal) return fault;
   note(pb::Request::NoteFault::INJECTED, fault.value());
-  outside_.changed();
-  if (!is_looking_) {
-    is_looking_ = true;
-    look();
-  }
+  began();
   return fault;
 }
 
-bool FaultDesk::is_in_force(std::uint64_t id) const {
-  const std::vector<FaultInForce> known = switchboard_.in_force();
-  return std::any_of(known.begin(), known.end(),
-                     [id](const FaultInForce& fault) { return fault.id == id; });
+void FaultDesk::began() {
+  outside_.changed();
+  if (!std::exchange(is_looking_, true)) look();
+}
+
+void FaultDesk::follow_files() {
+  if (!outside_.files || will_read_again_) return;
+  const auto entries = outside_.files->read([this](NodeId node) { return node == self_; });
+  if (!entries) {  // The fault no-descriptors causes this.
+    log_fault_error(entries.error());
+    will_read_again_ = true;
+    return outside_.call_after(kRepeat, [this] {
+      will_read_again_ = false;
+      follow_files();
+    });
+  }
+  for (const auto& [node, fault] : entries.value()) {
+    const bool is_new = fault.until > switchboard_.now() && !switchboard_.knows(fault.id);
+    if (const Result<FaultInForce> taken = switchboard_.inject(fault); !taken) {
+      // The supervisor may have written a file just after this node had healed its fault.
+      if (taken.error().code != Code::kOperationAborted) log_fault_error(taken.error());
+      log_fault_error(outside_.files->remove(self_, fault.id));
+    } else if (fault.until == FaultFiles::kHealed) {
+      heal(fault.id);
+    } else if (is_new) {
+      record(pb::Request::NoteFault::INJECTED, fault);  // The cluster has this event already.
+    }
+  }
+  if (!entries.value().empty()) began();
 }
 
 std::uint64_t FaultDesk::own_id() const {
@@ -94,12 +122,21 @@ std::vector<FaultInForce> FaultDesk::heal_all() {
   return healed;
 }
 
-void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& fault) {
+void FaultDesk::record(pb::Request::NoteFault::What what, const FaultInForce& fault) const {
   const std::string order = fault::to_text(fault.order);
   log(Level::kWarning, "fault: " + std::to_string(fault.id) + " " + text_of(what) + ": " + order);
   observe(what, fault);
-  outside_.note_action(what == pb::Request::NoteFault::INJECTED ? incident::injection_note(fault.id, fault.order, self_)
-       : fault_note(incident::ActionNote::What::kHealed, fault.id, self_));
+  if (what != pb::Request::NoteFault::INJECTED)
+    return outside_.note_action(fault_note(incident::ActionNote::What::kHealed, fault.id, self_));
+  incident::ActionNote injection = incident::injection_note(fault.id, fault.order, self_);
+  injection.is_kept = outside_.files && fault.order.kind->lasts;
+  outside_.note_action(injection);
+}
+
+void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& fault) {
+  if (outside_.files && what != pb::Request::NoteFault::INJECTED)
+    log_fault_error(outside_.files->remove(self_, fault.id));
+  record(what, fault);
   if (is_witness(self_)) return;  // it serves no client
   pb::Request request;
   request.set_client(client_);
@@ -108,7 +145,7 @@ void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& faul
   note.set_what(what);
   note.set_node(self_);
   note.set_fault(fault.id);
-  note.set_order(order);
+  note.set_order(fault::to_text(fault.order));
   note.set_by(fault.by);
   untold_.push_back(std::move(request));
   if (untold_.size() > kUntoldMax) untold_.pop_front();

@@ -13,6 +13,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/proto/command.pb.h"
+#include "node/faults/fault_files.h"
 #include "node/faults/switchboard.h"
 #include "node/incident/action_log.h"
 #include "storage/observations.h"
@@ -27,6 +28,7 @@ class FaultDesk {
     std::function<void()> changed;           // a fault has begun or ended
     ObservationLog* observations = nullptr;  // null: nobody watches
     std::function<void(const incident::ActionNote&)> note_action = [](const incident::ActionNote&) {};
+    std::optional<FaultFiles> files;  // Without them, the faults end with the process.
   };
 
   FaultDesk(NodeId self, Incarnation incarnation, Switchboard& switchboard, Outside outside);
@@ -38,12 +40,15 @@ class FaultDesk {
   // kNotFound if no such fault is in force here.
   Result<FaultInForce> heal(std::uint64_t id);
   std::vector<FaultInForce> heal_all();
+  // Takes over the faults of earlier processes, and what the supervisor has injected or healed.
+  void follow_files();
 
  private:
-  bool is_in_force(std::uint64_t id) const;
   std::uint64_t own_id() const;
+  void began();
   void look();
   void note(pb::Request::NoteFault::What what, const FaultInForce& fault);
+  void record(pb::Request::NoteFault::What what, const FaultInForce& fault) const;
   void observe(pb::Request::NoteFault::What what, const FaultInForce& fault) const;
   void tell_next();
 
@@ -55,6 +60,7 @@ class FaultDesk {
   std::deque<pb::Request> untold_;
   bool is_telling_ = false;
   bool is_looking_ = false;
+  bool will_read_again_ = false;
 };
 
 }  // namespace failsim::node

@@ -34,6 +34,7 @@ FaultDesk::Outside NodeFaults::outside_of_desk() {
   outside.changed = [this] { faults_changed(); };
   outside.observations = config_.observations;
   outside.note_action = config_.note_action;
+  outside.files = config_.files;
   return outside;
 }
 

@@ -47,8 +47,9 @@ void Switchboard::set_place(NodeId self, std::vector<NodeId> nodes, const Layout
 
 // ---- what is in force ---------------------------------------------------------------------------
 
-Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& order,
-                                         const std::string& by) {
+Result<FaultInForce> Switchboard::inject(const FaultInForce& wanted) {
+  const std::uint64_t id = wanted.id;
+  const fault::Order& order = wanted.order;
   if (const auto error = fault::network_refused(order, layout_)) return *error;
   Result<Reach> named = reach_of(order, self_, nodes_);
   if (!named) return named.error();
@@ -64,7 +65,6 @@ Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& o
                  "The fault " + std::to_string(id) + " was healed on " + node_name(self_) + ".",
                  "To inject it again, use another number."};
   }
-  const Time until = now() + order.lease;
   if (Rule* const known = numbered(id)) {
     fault::Order former = known->fault.order;
     former.lease = order.lease;
@@ -74,12 +74,12 @@ Result<FaultInForce> Switchboard::inject(std::uint64_t id, const fault::Order& o
                        node_name(self_) + ": " + fault::to_text(known->fault.order) + ".",
                    "Choose another number."};
     }
-    known->fault.until = until;
+    known->fault.until = wanted.until;
     return known->fault;
   }
   highest_id_ = std::max(highest_id_, id);
   Rule& rule = rules_.emplace_back();
-  rule.fault = {id, order, by, now(), until};
+  rule.fault = wanted;
   rule.reach = std::move(reach);
   if (order.kind->effect == Effect::kReset) reset_links(rule);
   changed_.notify_all();
@@ -156,6 +156,11 @@ Duration Switchboard::until_next_toggle() const {
 std::uint64_t Switchboard::highest_id() const {
   const std::lock_guard lock(mutex_);
   return highest_id_;
+}
+
+bool Switchboard::knows(std::uint64_t id) {
+  const std::lock_guard lock(mutex_);
+  return numbered(id) != nullptr;
 }
 
 Switchboard::Rule* Switchboard::numbered(std::uint64_t id) {
@@ -302,6 +307,7 @@ std::uint64_t Switchboard::resets(NodeId from, NodeId to, Traffic traffic) const
 // ---- the disk -----------------------------------------------------------------------------------
 
 void Switchboard::wait_for_disk(bool is_sync) {
+  if (std::this_thread::get_id() == spared_thread_) return;
   std::unique_lock lock(mutex_);
   Passage write;
   write.sent = now();
@@ -324,7 +330,7 @@ std::optional<DiskError> Switchboard::write_error(std::uint64_t bytes) {
   const std::lock_guard lock(mutex_);
   if (writes_fail_) return writes_fail_;
   const Rule* const failing = find(Effect::kFailWrites);
-  if (failing == nullptr) return std::nullopt;
+  if (failing == nullptr || std::this_thread::get_id() == spared_thread_) return std::nullopt;
   Rule* const rule = numbered(failing->fault.id);
   rule->written_bytes += bytes;
   const auto after = static_cast<std::uint64_t>(rule->fault.order.value("after"));

@@ -21,6 +21,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -91,7 +92,11 @@ class Switchboard {
   // ---- what is in force ----
   // Puts a fault in force from now for its lease, or renews it. Errors as of reach_of(), and
   // kInvalidState: another fault has the number; kOperationAborted: it was healed.
-  Result<FaultInForce> inject(std::uint64_t id, const fault::Order& order, const std::string& by);
+  Result<FaultInForce> inject(std::uint64_t id, const fault::Order& order, const std::string& by) {
+    return inject({id, order, by, now(), now() + order.lease});
+  }
+  // Does the same for a fault that began earlier, or in another process.
+  Result<FaultInForce> inject(const FaultInForce& wanted);
   // Ends the fault; nothing if there is none of this number.
   std::optional<FaultInForce> heal(std::uint64_t id);
   // Ends everything, and nothing is ever in force again: the process ends.
@@ -105,6 +110,8 @@ class Switchboard {
   // Returns the time until such a fault next pauses or resumes, or kNever.
   Duration until_next_toggle() const;
   std::uint64_t highest_id() const;
+  // Returns true until the fault is healed, or take_ended() has returned it.
+  bool knows(std::uint64_t id);
 
   // ---- what it means ----
   // Of a message of so many bytes that is sent now.
@@ -119,6 +126,9 @@ class Switchboard {
   // How often connections of this direction were reset so far.
   std::uint64_t resets(NodeId from, NodeId to, Traffic traffic) const;
 
+  // Spares the writes of the calling thread, which only start the node or its Cluster service.
+  // As in the simulation, a start succeeds on a faulty disk. Call it before the first fault.
+  void spare_this_thread() { spared_thread_ = std::this_thread::get_id(); }
   // Blocks while the disk is stalled and for the time a sync takes longer.
   void wait_for_disk(bool is_sync);
   // What a write of so many bytes fails with, if it does.
@@ -173,6 +183,7 @@ class Switchboard {
   bool happens(std::int64_t per_mille);
 
   NodeId self_ = kNoNode;
+  std::thread::id spared_thread_;
   std::vector<NodeId> nodes_;
   Layout layout_;
   SharedMap<std::string, std::string> renamed_vms_;

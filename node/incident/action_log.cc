@@ -136,7 +136,9 @@ void ActionLog::begin(const ActionNote& note) {
   const Action& action = note.action;
   if (cluster_stop() != nullptr) return;  // The processes end because of that stop.
   if (action.kind == Action::Kind::kExit && take_exit(note.node, action.start_ns)) return;
+  if (note.is_kept) kept_faults_.insert(action.fault);
   if (stops_all_processes(action)) {
+    kept_faults_.clear();
     end_if(action.start_ns, [](const Action& other, const Performers&) {
       return other.kind == Action::Kind::kFault || other.kind == Action::Kind::kFreeze;
     });
@@ -162,13 +164,14 @@ void ActionLog::begin(const ActionNote& note) {
   is_truncated_ = true;
 }
 
-// A freeze ends with its process, and so does the part of a fault that this process performs.
+// A freeze ends with its process, and so does its part of a fault that is not kept.
 bool ActionLog::take_exit(NodeId node, std::int64_t time_ns) {
   bool is_explained = time_ns < exit_expected_until_[node];
   end_if(time_ns, [&](const Action& action, Performers& performers) {
     is_explained = is_explained || std::ranges::count(endangered_by(action), node) != 0;
     const bool needs_process =
-        action.kind == Action::Kind::kFault || action.kind == Action::Kind::kFreeze;
+        (action.kind == Action::Kind::kFault && !kept_faults_.contains(action.fault)) ||
+        action.kind == Action::Kind::kFreeze;
     return needs_process && performers.erase(node) != 0 && performers.empty();
   });
   return is_explained;

@@ -31,6 +31,7 @@ struct ActionNote {
   // This is the node that performs a fault, or that the note is about. kNoNode is the supervisor.
   NodeId node = kNoNode;
   Action action = {};  // Its `start_ns` is the time of the note.
+  bool is_kept = false;  // The fault that began outlives the process of `node`.
 };
 
 // Returns the note that something was done to a node, or with kNoNode to the whole cluster.
@@ -66,6 +67,7 @@ class ActionLog {
 
   std::map<std::uint64_t, Action> actions_;   // The keys count upwards.
   std::map<std::uint64_t, Performers> open_;  // It has the keys of the actions that still last.
+  std::set<std::uint64_t> kept_faults_;
   std::map<NodeId, std::int64_t> exit_expected_until_;
   std::uint64_t last_key_ = 0;
   std::int64_t last_note_ns_ = 0;

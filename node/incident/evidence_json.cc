@@ -227,6 +227,7 @@ std::string encode_note(const ActionNote& note) {
   json::object object = encoded_action(note.action);
   object["what"] = kNoteNames.at(static_cast<std::size_t>(note.what));
   object["node"] = note.node;
+  if (note.is_kept) object["is_kept"] = true;
   return json::serialize(object);
 }
 
@@ -234,7 +235,8 @@ std::optional<ActionNote> decode_note(std::string_view line) {
   try {
     const json::value object = json::parse(line);
     return ActionNote{enumerator_named<ActionNote::What>(kNoteNames, object.at("what")),
-                      object.at("node").to_number<NodeId>(), decoded_action(object)};
+                      object.at("node").to_number<NodeId>(), decoded_action(object),
+                      object.as_object().contains("is_kept")};
   } catch (const std::exception&) {
     return std::nullopt;
   }

@@ -149,6 +149,8 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
   config.set_memory_pressure = [this](std::uint64_t bytes) {
     hypervisor_->set_memory_pressure(bytes);
   };
+  const FaultFiles files(directory_above(config_.directory), ::getppid());
+  if (files.exist()) config.files = files;
   if (config.observations != nullptr) {
     config_.faults->set_strike_listener([directory = config_.directory](std::uint64_t fault) {
       const auto error = write_file_atomically(directory + "/" + strike_mark(fault), "");
@@ -368,8 +370,13 @@ std::optional<Error> Runtime::open_api() {
   return std::nullopt;
 }
 
+void Runtime::follow_faults() {
+  if (faults_ != nullptr) faults_->desk().follow_files();
+}
+
 int Runtime::run() {
   follow_state();
+  follow_faults();  // Nothing is sent or accepted before the event loop runs.
   if (auto error = write_run_file(config_.directory, process_id(), config_.incarnation)) {
     log(Level::kError, error->message + " " + error->next);
     return kExitRefused;

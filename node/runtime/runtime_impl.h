@@ -116,6 +116,7 @@ class Runtime final : public NodeService, private ControlledService {
   }
   void stop_service() override;
   void crash_service() override;
+  void follow_faults() override;
   std::optional<Error> start_service(const ServiceOrders& orders) override;
 
   void form_member(const Recovered& recovered, Duration head_start);

@@ -19,7 +19,9 @@ void ServiceControl::begin() {
   read_orders();
   follow_orders();
   signals_.async_wait([this](const boost::system::error_code& canceled, int) {
-    if (!canceled) begin();
+    if (canceled) return;
+    service_.follow_faults();
+    begin();
   });
 }
 

@@ -24,6 +24,8 @@ class ControlledService {
   virtual bool is_ending() const = 0;
   virtual void stop_service() = 0;
   virtual void crash_service() = 0;
+  // The supervisor sends the same signal when it has changed a fault (node/faults/fault_files.h).
+  virtual void follow_faults() = 0;
   // The loop must be halted, and must have finished writing.
   virtual std::optional<Error> start_service(const ServiceOrders& orders) = 0;
 };

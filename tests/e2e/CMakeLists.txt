@@ -12,6 +12,7 @@ add_executable(e2e_test
   exit_with_test.cc
   failpoint_test.cc
   failure_test.cc
+  fault_restart_test.cc
   fault_test.cc
   fixture_test.cc
   forecast_witness_test.cc

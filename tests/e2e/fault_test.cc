@@ -305,13 +305,20 @@ TEST_F(Faults, BadInputIsRefusedWithTheNearestWord) {
   EXPECT_TRUE(array("fault list").empty());
 }
 
-TEST_F(Faults, ANodeThatStandsStillTakesNoOtherFaultButItsEnd) {
+TEST_F(Faults, AFrozenNodeTakesOverAFaultWhenItResumes) {
   const std::string node = follower();
   const std::string id = inject("freeze " + node);
-  expect_refused("fault inject disk-slow " + node + " min=5ms", 1, Code::kNodeNotAvailable);
-  EXPECT_EQ(array("fault list").size(), 1u);
+  expect_refused("fault inject link-reset " + node + "->all", 1, Code::kNodeNotAvailable);
+  const std::string cut = inject("api-cut " + node);
+  EXPECT_EQ(array("fault list").size(), 2u);
   heal(id);
-  wait_for_node(node, "Up");
+  const auto answers = [&] {
+    const NodeId member = cluster().member_named(node).value();
+    return client().ask(member, "/v1/status", std::chrono::seconds(5)).status == 200;
+  };
+  EXPECT_TRUE(poll_until_true([&] { return !answers(); }));
+  heal(cut);
+  EXPECT_TRUE(answers());
 }
 
 class WithoutFaults : public ClusterTest {

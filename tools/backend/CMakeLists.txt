@@ -39,12 +39,12 @@ add_library(launcher STATIC
   processes/evidence.cc
   processes/fault_commands.cc
   processes/fault_teller.cc
+  processes/kept_faults.cc
   processes/launcher_notes.cc
   processes/log_follower.cc
   processes/network_namespace.cc
   processes/node_disks.cc
   processes/packet_rules.cc
-  processes/pending_heals.cc
   processes/process_computers.cc
   processes/process_faults.cc
   processes/processes_backend.cc

@@ -75,7 +75,7 @@ const Child& Children::start_volume() {
                 std::to_string(description_.record_limit_bytes)});
 }
 
-const Child& Children::start_node(std::uint32_t node, Start how) {
+const Child& Children::start_node(std::uint32_t node, Start how, bool waits) {
   Child child;
   child.name = node_name(node);
   child.node = node;
@@ -95,7 +95,7 @@ const Child& Children::start_node(std::uint32_t node, Start how) {
   if (faults_) command.push_back("--faults");
   if (intercepts_) command.push_back("--intercept");
   if (how == Start::kCampaigning) command.push_back("--campaign");
-  if (how == Start::kWithOthers) command.push_back("--wait-for-others");
+  if (waits || how == Start::kWithOthers) command.push_back("--wait-for-others");
   if (how == Start::kWithoutService) command.push_back("--no-service");
   if (how == Start::kForcingQuorum) command.push_back("--force-quorum");
   if (how == Start::kPreventingQuorum) command.push_back("--prevent-quorum");

@@ -59,7 +59,8 @@ class Children {
 
   // A new process, under a new instance if it is a node. A Failure if it cannot be started.
   const Child& start_volume();
-  const Child& start_node(std::uint32_t node, Start how = Start::kAsUsual);
+  // If the node `waits`, it stops itself with SIGSTOP when it has opened its files and sockets.
+  const Child& start_node(std::uint32_t node, Start how = Start::kAsUsual, bool waits = false);
   // In the network of its parent. It is signalled and waited for with the nodes.
   const Child& start_gateway(const node::Endpoint& at, std::uint64_t sandbox_memory);
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster/base/units.h"
+#include "node/faults/fault_files.h"
 #include "node/incident/evidence_json.h"
 #include "node/journal/action_journal.h"
 #include "node/journal/program_files.h"
@@ -114,6 +115,7 @@ void remove_content(const ClusterDirectory& directory, bool keeps_log) {
                                 directory.remote(),
                                 directory.path() / "control.sock",
                                 directory.path() / "failpoints",
+                                directory.path() / node::FaultFiles::kFolder,
                                 lockstep_folder(directory),
                                 directory.path() / node::ActionJournal::kFolder,
                                 directory.path() / node::kProgramsFolder,

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,6 +43,31 @@ inline Result<std::vector<NodeId>> running_targets(const fault::Order& order,
                "Start one with: failsim node start NODE"};
 }
 
+// Refuses a fault that could have no effect on the traffic that it names.
+inline std::optional<Error> traffic_refused(const fault::Order& order) {
+  using fault::Effect;
+  const Effect effect = order.kind->effect;
+  const bool heartbeats_only = effect == Effect::kDuplicate || effect == Effect::kReorder;
+  const std::optional<fault::Traffic> only = order.only_traffic();
+  const std::string name(order.kind->name);
+  if (heartbeats_only && only && *only != fault::Traffic::kHeartbeat) {
+    return Error{Code::kInvalidParameter,
+                 "The fault " + name + " does nothing to streams, only to heartbeats.",
+                 "Omit the parameter class."};
+  }
+  const auto volume = fault::Members::Role::kVolume;
+  if ((order.on.from.role == volume || order.on.to.role == volume) && (heartbeats_only || only)) {
+    return Error{Code::kInvalidParameter,
+                 "The fault " + name +
+                     " has no effect on the links of the shared volume, which carry only a stream "
+                     "without a traffic class.",
+                 heartbeats_only ? "Use link-delay or link-loss." : "Use class=all."};
+  }
+  if (effect != Effect::kReset || only != fault::Traffic::kHeartbeat) return std::nullopt;
+  return Error{Code::kInvalidParameter, "Heartbeats have no connection that could be reset.",
+               "Use link-cut or link-loss."};
+}
+
 // Returns true if the cluster cannot count on the vote of a node while it has this fault.
 inline bool takes_vote(const fault::Kind& kind) {
   return kind.lasts && kind.costs != fault::Costs::kNothing;
@@ -77,7 +103,7 @@ inline Result<std::string> spare_quorum(const fault::Order& order, const Healthy
     return Error{Code::kInvalidState,
                  "The cluster would lose quorum with " + std::string(order.kind->name) + " of " +
                      spared + ": it needs " + std::to_string(healthy.needed) +
-                     " of its votes, and has " + std::to_string(votes) + ".",
+                     " healthy voters and has " + std::to_string(votes) + ".",
                  "Heal a fault or start a node first, or leave survivable out."};
   }
   const std::size_t count = nodes.size() - affected.size();

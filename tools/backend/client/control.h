@@ -9,9 +9,10 @@
 //   (tools/backend/snapshot_files.h)
 //   {"command":"snapshot-reset","name":"a","without":["node-2"]}   restart the cluster from them
 //   {"command":"fault-id"}               {"id":N}: a number for a fault
-//   {"command":"fault","id":N,"order":"freeze node-2","by":"..."}    inject it, or renew its lease
+//   {"command":"fault","id":N,"order":"freeze node-2","by":"..."}    inject it, or renew its lease;
+//                                        with "node":N, the part of that node (kept_faults.h)
 //   {"command":"fault-packets","kind":"link-cut"}   {"performed":B}: by it, on packets (--netns)
-//   {"command":"fault-list"}             {"faults":[...]}: those that the launcher performs
+//   {"command":"fault-list"}             {"faults":[...]}: its own, and the nodes' files
 //   {"command":"fault-heal","id":N}      {"faults":[...]}: those healed; all of them without id
 //
 // tools/backend/virtual/virtual_backend.h lists the further commands of a virtual cluster.

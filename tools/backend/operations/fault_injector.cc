@@ -9,6 +9,7 @@
 
 #include "cluster/fault/named_hit.h"
 #include "cluster/state/cluster_state.h"
+#include "node/faults/fault_files.h"
 #include "node/incident/action_log.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
@@ -93,6 +94,10 @@ Members names_of(const std::vector<NodeId>& nodes) {
   return members;
 }
 
+std::pair<std::uint64_t, NodeId> part_key(const ActiveFault& fault) {
+  return {fault.id, fault.node};
+}
+
 template <typename T>
 T must(Result<T> result) {
   if (!result) fail(result.error());
@@ -143,9 +148,10 @@ class SupervisedFaults : public control::Faults {
 
  protected:
   virtual void perform(const FaultPart& part, std::uint64_t id) {
-    command_supervisor(
-        client_.directory(),
-        {{"command", "fault"}, {"id", id}, {"order", fault::to_text(part.order)}, {"by", by_}});
+    json::object command = {
+        {"command", "fault"}, {"id", id}, {"order", fault::to_text(part.order)}, {"by", by_}};
+    if (part.node != kNoNode) command["node"] = part.node;
+    command_supervisor(client_.directory(), command);
   }
 
   virtual std::vector<ActiveFault> heal_parts(std::optional<std::uint64_t> id) {
@@ -192,14 +198,14 @@ class FaultsOnProcesses final : public SupervisedFaults {
   std::vector<FaultPart> parts_of_nodes(InjectedFault& fault);
   std::vector<FaultPart> parts_of_links(fault::Order order);
   std::vector<FaultPart> parts_of_guests(const fault::Order& order);
-  std::vector<FaultPart> parts_of_volume(const fault::Order& order);
-  std::vector<NodeId> without_dead(const Members& asked, std::vector<NodeId> nodes) const;
+  std::vector<FaultPart> parts_of_all_nodes(const fault::Order& order);
   control::HealthyVotes healthy_votes();
-  void check_running(const fault::Order& order, const std::vector<FaultPart>& parts) const;
+  bool keeps_files() const;
+  void leave_out_absent(InjectedFault& fault) const;
   bool is_running(NodeId node) const {
     return process_of_node(client_.directory(), node_name(node)).has_value();
   }
-  std::vector<ActiveFault> faults_of_nodes();
+  std::optional<std::vector<ActiveFault>> faults_of_node(NodeId node);
   json::value ask_node(NodeId node, const std::string& method, const std::string& target,
                        const json::object& body = {});
 };
@@ -229,9 +235,23 @@ InjectedFault FaultsOnProcesses::inject(const fault::Order& order) {
 }
 
 void FaultsOnProcesses::perform(const FaultPart& part, std::uint64_t id) {
-  if (part.node == kNoNode) return SupervisedFaults::perform(part, id);
-  ask_node(part.node, "POST", "/v1/faults",
-           {{"order", fault::to_text(part.order)}, {"id", id}, {"by", by_}});
+  const bool can_wait = part.node == kNoNode || (part.order.kind->lasts && keeps_files());
+  if (part.node != kNoNode && (!can_wait || is_responsive(client_.directory(), part.node))) {
+    try {
+      ask_node(part.node, "POST", "/v1/faults",
+               {{"order", fault::to_text(part.order)}, {"id", id}, {"by", by_}});
+      return;
+    } catch (const Failure& failure) {
+      if (!can_wait || failure.error.code != Code::kNodeDown) throw;
+    }
+  }
+  SupervisedFaults::perform(part, id);
+}
+
+// Returns false under a supervisor of an earlier release.
+bool FaultsOnProcesses::keeps_files() const {
+  const std::optional<RunningProcesses> running = client_.directory().processes();
+  return running && node::FaultFiles(client_.directory().path(), running->supervisor.pid).exist();
 }
 
 // ---- The parts of a fault -----------------------------------------------------------------------
@@ -246,7 +266,7 @@ void FaultsOnProcesses::check_supported(const fault::Order& order) {
 
 InjectedFault FaultsOnProcesses::plan(const fault::Order& order) {
   check_supported(order);
-  if (const auto error = fault::network_refused(order, Seen(client_).layout())) fail(*error);
+  if (const auto refusal = fault::network_refused(order, Seen(client_).layout())) fail(*refusal);
   InjectedFault fault;
   fault.order = order;
   switch (order.kind->place) {
@@ -260,9 +280,13 @@ InjectedFault FaultsOnProcesses::plan(const fault::Order& order) {
       fault.parts = parts_of_guests(order);
       break;
     default:
-      fault.parts = parts_of_volume(order);
+      fault.parts = order.kind->in_processes.by_launcher ? std::vector<FaultPart>{{kNoNode, order}}
+                                                         : parts_of_all_nodes(order);
   }
-  check_running(order, fault.parts);
+  // Real processes ignore the class of a link-rate on the links of the volume.
+  const std::optional<Error> error = control::traffic_refused(order);
+  if (error && order.kind->effect != fault::Effect::kRate) fail(*error);
+  if (!order.kind->lasts || !keeps_files()) leave_out_absent(fault);
   return fault;
 }
 
@@ -288,9 +312,7 @@ std::vector<FaultPart> FaultsOnProcesses::parts_of_nodes(InjectedFault& fault) {
   if (is_on_packets(order)) return {{0, order}};
   std::vector<FaultPart> parts;
   if (order.only_network() != 0) {  // see node/faults/reach.h
-    for (const NodeId member : client_.directory().members()) {
-      if (is_responsive(client_.directory(), member)) parts.push_back({member, order});
-    }
+    for (const NodeId member : client_.directory().members()) parts.push_back({member, order});
   } else if (order.kind->in_processes.by_node) {
     for (const NodeId node : nodes) {
       parts.push_back({node, order});
@@ -305,11 +327,7 @@ std::vector<FaultPart> FaultsOnProcesses::parts_of_nodes(InjectedFault& fault) {
 // At the sender; the volume's ends are performed by the node at the other end.
 std::vector<FaultPart> FaultsOnProcesses::parts_of_links(fault::Order order) {
   const Seen seen(client_);
-  auto ends = must(fault::resolve_ends(order.on, seen, random_));
-  ends.from = without_dead(order.on.from, std::move(ends.from));
-  if (order.on.both_ways && !is_on_packets(order)) {
-    ends.to = without_dead(order.on.to, std::move(ends.to));
-  }
+  const auto ends = must(fault::resolve_ends(order.on, seen, random_));
   order.on.from = names_of(ends.from);
   order.on.to = names_of(ends.to);
   if (is_on_packets(order)) return {{0, order}};
@@ -335,7 +353,9 @@ std::vector<FaultPart> FaultsOnProcesses::parts_of_links(fault::Order order) {
 std::vector<FaultPart> FaultsOnProcesses::parts_of_guests(const fault::Order& order) {
   const Seen seen(client_);
   std::map<NodeId, std::vector<std::string>> by_owner;
-  for (const std::string& vm : must(fault::resolve_vms(order.on, seen))) {
+  const std::vector<std::string> all = must(fault::resolve_vms(order.on, seen));
+  if (order.kind->lasts) return parts_of_all_nodes(order);  // The VM may move.
+  for (const std::string& vm : all) {
     const NodeId owner = seen.owner(vm);
     if (owner == kNoNode) {
       fail(Code::kNotReady, "VM \"" + vm + "\" has no owner now.", "Try again in a moment.");
@@ -351,34 +371,10 @@ std::vector<FaultPart> FaultsOnProcesses::parts_of_guests(const fault::Order& or
   return parts;
 }
 
-// The launcher, or every node that could use the volume.
-std::vector<FaultPart> FaultsOnProcesses::parts_of_volume(const fault::Order& order) {
+std::vector<FaultPart> FaultsOnProcesses::parts_of_all_nodes(const fault::Order& order) {
   std::vector<FaultPart> parts;
-  if (order.kind->in_processes.by_launcher) {
-    parts.push_back({0, order});
-    return parts;
-  }
-  for (const NodeId node : client_.directory().nodes()) {
-    if (is_running(node)) parts.push_back({node, order});
-  }
+  for (const NodeId node : client_.directory().nodes()) parts.push_back({node, order});
   return parts;
-}
-
-// ---- what may be hit ----------------------------------------------------------------------------
-
-// A subset such as "all", or a site, stands for those of its nodes that run. A dead node stays in
-// the result, so that the fault is rejected, if it is named or if no node would be left.
-std::vector<NodeId> FaultsOnProcesses::without_dead(const Members& asked,
-                                                    std::vector<NodeId> nodes) const {
-  if (nodes.size() < 2) return nodes;
-  const ClusterNames names = client_.directory().names();
-  const auto number_of = [&names](const std::string& name) { return names.find_node(name); };
-  const auto is_left_out = [&](NodeId node) {
-    return !is_running(node) && std::ranges::count(asked.names, node, number_of) == 0;
-  };
-  std::vector<NodeId> left = nodes;
-  std::erase_if(left, is_left_out);
-  return left.empty() ? nodes : left;
 }
 
 control::HealthyVotes FaultsOnProcesses::healthy_votes() {
@@ -406,66 +402,70 @@ control::HealthyVotes FaultsOnProcesses::healthy_votes() {
   return healthy;
 }
 
-void FaultsOnProcesses::check_running(const fault::Order& order,
-                                      const std::vector<FaultPart>& parts) const {
-  for (const FaultPart& part : parts) {
-    if (part.node == 0) continue;
-    const std::string name = client_.directory().names().node(part.node);
-    if (is_running(part.node) && !is_responsive(client_.directory(), part.node)) {
-      fail(Code::kNodeNotAvailable,
-           name + " is frozen, so " + std::string(order.kind->name) + " cannot be injected there.",
-           "Heal that fault first. List active faults: failsim fault list");
-    }
-    if (is_running(part.node)) continue;
-    fail(Code::kNodeDown,
-         name + " is not running, so " + std::string(order.kind->name) +
-             " cannot be injected there.",
-         "Start it with: failsim node start " + name);
+// This is for a fault that cannot wait in a file until its node runs again.
+void FaultsOnProcesses::leave_out_absent(InjectedFault& fault) const {
+  const std::string kind(fault.order.kind->name);
+  std::erase_if(fault.parts, [this](const FaultPart& part) {
+    return part.node != kNoNode && !is_running(part.node);
+  });
+  if (fault.parts.empty()) {
+    fail(Code::kNodeDown, "No node that could perform " + kind + " is running.",
+         "Start one with: failsim node start NODE");
   }
-  if (parts.empty()) {
-    fail(Code::kNodeDown, "No node is running.", "Start one with: failsim node start NODE");
+  for (const FaultPart& part : fault.parts) {
+    if (part.node == kNoNode || is_responsive(client_.directory(), part.node)) continue;
+    fail(Code::kNodeNotAvailable,
+         client_.directory().names().node(part.node) + " is frozen, so " + kind +
+             " cannot be injected there.",
+         "Heal that fault first. List active faults: failsim fault list");
   }
 }
 
 // ---- Active faults ------------------------------------------------------------------------------
 
-std::vector<ActiveFault> FaultsOnProcesses::faults_of_nodes() {
-  json::array rows;
-  for (const NodeId node : client_.directory().members()) {
-    if (!is_responsive(client_.directory(), node)) continue;
-    try {
-      const json::array more = ask_node(node, "GET", "/v1/faults").as_array();
-      rows.insert(rows.end(), more.begin(), more.end());
-    } catch (const Failure& failure) {
-      if (failure.error.code != Code::kNodeDown) throw;  // The process is starting or ending.
-    }
+// Returns nothing if the node cannot answer. The supervisor's list then has its faults.
+std::optional<std::vector<ActiveFault>> FaultsOnProcesses::faults_of_node(NodeId node) {
+  if (!is_responsive(client_.directory(), node)) return std::nullopt;
+  try {
+    return faults_in(ask_node(node, "GET", "/v1/faults").as_array(), client_.directory().names());
+  } catch (const Failure& failure) {
+    const Code code = failure.error.code;
+    if (code != Code::kNodeDown && (code != Code::kConnectionRefused || !keeps_files())) throw;
+    return std::nullopt;
   }
-  return faults_in(rows, client_.directory().names());
 }
 
+// A node's own answer replaces its files, because a node of an earlier release writes none.
 std::vector<ActiveFault> FaultsOnProcesses::list() {
   std::vector<ActiveFault> faults = SupervisedFaults::list();
-  std::ranges::move(faults_of_nodes(), std::back_inserter(faults));
-  std::ranges::stable_sort(faults, {}, &ActiveFault::id);
+  for (const NodeId node : client_.directory().members()) {
+    const std::optional<std::vector<ActiveFault>> own = faults_of_node(node);
+    if (!own) continue;
+    std::erase_if(faults, [node](const ActiveFault& fault) { return fault.node == node; });
+    faults.insert(faults.end(), own->begin(), own->end());
+  }
+  std::ranges::sort(faults, {}, part_key);
   return faults;
 }
 
-// The supervisor heals first, because a frozen process does not answer.
+// The supervisor heals first, because it thaws frozen nodes. Asking each node afterwards ensures
+// that the fault has ended there when this returns.
 std::vector<ActiveFault> FaultsOnProcesses::heal_parts(std::optional<std::uint64_t> id) {
   std::vector<ActiveFault> healed = SupervisedFaults::heal_parts(id);
-  std::vector<ActiveFault> of_nodes = faults_of_nodes();
-  std::ranges::stable_sort(of_nodes, {}, &ActiveFault::id);
-  for (const ActiveFault& fault : of_nodes) {
-    if (id && fault.id != *id) continue;
-    try {
-      ask_node(fault.node, "DELETE", "/v1/faults/" + std::to_string(fault.id));
-      healed.push_back(fault);
-    } catch (const Failure& failure) {
-      const bool is_over =
-          failure.error.code == Code::kNotFound || failure.error.code == Code::kNodeDown;
-      if (!is_over) throw;
+  for (const NodeId node : client_.directory().members()) {
+    for (const ActiveFault& fault : faults_of_node(node).value_or(std::vector<ActiveFault>())) {
+      if (id && fault.id != *id) continue;
+      try {
+        ask_node(node, "DELETE", "/v1/faults/" + std::to_string(fault.id));
+        if (std::ranges::count(healed, part_key(fault), part_key) == 0) healed.push_back(fault);
+      } catch (const Failure& failure) {
+        const bool is_over =
+            failure.error.code == Code::kNotFound || failure.error.code == Code::kNodeDown;
+        if (!is_over) throw;
+      }
     }
   }
+  std::ranges::sort(healed, {}, part_key);
   return healed;
 }
 

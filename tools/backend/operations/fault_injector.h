@@ -2,7 +2,8 @@
 //
 // The supervisor of a virtual cluster resolves and performs a whole fault. On real processes, the
 // client resolves the target, and sends each node and the supervisor its part. If one of them
-// refuses, the other parts are healed.
+// refuses, the other parts are healed. The supervisor keeps the part of a node that is down or
+// frozen until that node runs again.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "tools/backend/client/fault_rows.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -9,7 +10,7 @@ namespace failsim::cli {
 FaultCommands::FaultCommands(const ClusterDirectory& directory,
                              const ClusterDescription& description, const node::Secret& secret,
                              ProcessFaults::Outside outside)
-    : teller_(directory, description, secret), pending_heals_(directory, description, secret) {
+    : teller_(directory, description, secret), kept_(directory, outside.process, teller_) {
   Result<std::unique_ptr<FailpointBoard>> board = FailpointBoard::create(directory.path().string());
   if (!board) fail(board.error());
   board_ = board.take();
@@ -28,13 +29,22 @@ json::object FaultCommands::obey(const std::string& verb, const json::object& co
     const fault::Kind* const kind = fault::find_kind(text_in(command, "kind"));
     return {{"performed", kind != nullptr && faults_->performs_on_packets(*kind)}};
   }
-  if (verb == "fault-list") return {{"faults", faults_->list()}};
-  if (verb == "fault-heal") {
-    json::array healed = faults_->heal(id == 0 ? std::nullopt : std::optional(id));
-    if (id != 0) pending_heals_.heal_on_frozen_nodes(id);
-    return {{"faults", std::move(healed)}};
+  if (verb == "fault-list" || verb == "fault-heal") {
+    const bool heals = verb == "fault-heal";
+    const auto only = id == 0 ? std::nullopt : std::optional(id);
+    // The files come first, because healing can start a node, which reads them.
+    const json::array of_nodes = fault_rows(heals ? kept_.heal(only) : kept_.list(), {});
+    json::array rows = heals ? faults_->heal(only) : faults_->list();
+    rows.insert(rows.end(), of_nodes.begin(), of_nodes.end());
+    return {{"faults", std::move(rows)}};
   }
-  return faults_->inject(id, text_in(command, "order"), text_in(command, "by"));
+  const std::string line = text_in(command, "order");
+  const auto node = static_cast<NodeId>(number_in(command, "node"_opt));
+  if (node == kNoNode) return faults_->inject(id, line, text_in(command, "by"));
+  const Result<fault::Order> order = fault::parse_order(line);
+  if (!order) fail(order.error());
+  kept_.inject(id, {node, order.value()}, text_in(command, "by"));
+  return {};
 }
 
 }  // namespace failsim::cli

@@ -13,7 +13,7 @@
 #include "storage/failpoint_board.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/processes/fault_teller.h"
-#include "tools/backend/processes/pending_heals.h"
+#include "tools/backend/processes/kept_faults.h"
 #include "tools/backend/processes/process_faults.h"
 #include "tools/base/json.h"
 
@@ -33,11 +33,11 @@ class FaultCommands {
 
   ProcessFaults& faults() { return *faults_; }
   const ProcessFaults& faults() const { return *faults_; }
-  // What is not told to the cluster yet stays untold.
+  KeptFaults& kept() { return kept_; }
 
  private:
   FaultTeller teller_;
-  PendingHeals pending_heals_;
+  KeptFaults kept_;
   std::unique_ptr<FailpointBoard> board_;
   std::optional<ProcessFaults> faults_;  // always there once constructed
 };

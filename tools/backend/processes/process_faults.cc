@@ -71,11 +71,14 @@ void kill_now(pid_t process) {
   ::waitid(P_PID, static_cast<id_t>(process), &ignored, WEXITED | WNOWAIT);
 }
 
-// Returns when it stands still, so that nobody waits for its answer any more; or when it has ended.
-void stop(pid_t process) {
+// Returns when the process is frozen or has ended.
+void wait_for_stop(pid_t process) {
   siginfo_t ignored;
-  if (::kill(process, SIGSTOP) != 0) return;
   ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
+}
+
+void stop(pid_t process) {
+  if (::kill(process, SIGSTOP) == 0) wait_for_stop(process);
 }
 
 // Freezes a process for the lifetime of this object. One that was frozen already stays frozen.
@@ -168,14 +171,30 @@ void ProcessFaults::start_unless_held_down(const std::string& child) {
   if (!is_running && held_down_[child].empty()) outside_.start(child);
 }
 
-void ProcessFaults::before_start(NodeId node) {
+bool ProcessFaults::before_start(NodeId node) {
   held_down_.erase(node_name(node));
   const Fault* const fault = disk_fault_of(node_name(node));
   if (fault == nullptr || !damages_store(fault->order)) outside_.disks->keep_copy(node);
+  return std::ranges::any_of(faults_, [node](const Fault& other) {
+    return other.order.kind->effect == Effect::kOpenNothing && !other.has_ended &&
+           std::ranges::count(other.victims, node_name(node), &Victim::child) != 0;
+  });
+}
+
+void ProcessFaults::after_start(const Victim& started, bool waits) {
+  if (waits) wait_for_stop(started.process);
+  for (Fault& fault : faults_) {
+    const auto victim = std::ranges::find(fault.victims, started.child, &Victim::child);
+    if (fault.has_ended || !may_end_node(fault.order) || victim == fault.victims.end()) continue;
+    *victim = started;
+    hit(fault.order, started.process);
+  }
+  if (waits) ::kill(started.process, SIGCONT);
 }
 
 std::vector<ProcessFaults::Victim> ProcessFaults::victims_of(const fault::Order& order) const {
-  if (order.kind->place == fault::Place::kPoint) return {};  // whoever passes it
+  if (order.kind->place == fault::Place::kPoint || order.kind->place == fault::Place::kLink)
+    return {};
   std::vector<std::string> children = order.on.from.names;
   if (order.on.from.role == fault::Members::Role::kVolume) children = {"volume"};
   if (order.kind->place == fault::Place::kVolume) children = {"volume"};

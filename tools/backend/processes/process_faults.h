@@ -53,6 +53,11 @@ class ProcessFaults {
     std::function<std::vector<NodeId>()> members;  // that are plugged in
   };
 
+  struct Victim {
+    std::string child;
+    pid_t process = 0;
+  };
+
   explicit ProcessFaults(Outside outside) : outside_(std::move(outside)) {}
 
   std::uint64_t next_id() { return ++last_id_; }
@@ -71,15 +76,14 @@ class ProcessFaults {
   std::optional<Clock::time_point> next_look() const;
 
   // The supervisor calls this before it starts a process of the node, for whatever reason.
-  void before_start(NodeId node);
+  // Returns true if the process must wait for after_start() once it has opened its files.
+  bool before_start(NodeId node);
+  // Applies the faults that outlive a process to the new one, and resumes it if it waits.
+  void after_start(const Victim& started, bool waits);
   // A child was reaped; true if the cluster is not to be told so.
   bool child_ended(const std::string& child, pid_t process, int exit_status);
 
  private:
-  struct Victim {
-    std::string child;
-    pid_t process = 0;
-  };
   struct Fault {
     std::uint64_t id = 0;
     fault::Order order;

@@ -178,8 +178,9 @@ void ProcessesBackend::start_process(NodeId node, Start how) {
   if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
   if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
   if (how != Start::kWithoutService) evidence_.withdraw(node);
-  if (faults_) faults_->faults().before_start(node);
-  const Child& child = children_.start_node(node, how);
+  const bool waits = faults_ && faults_->faults().before_start(node);
+  const Child& child = children_.start_node(node, how, waits);
+  if (faults_) faults_->faults().after_start({child.name, child.pid}, waits);
   computers_.process_started(child, how);
   host_.say(start_sentence(child));
 }
@@ -243,7 +244,11 @@ Backend::Clock::time_point ProcessesBackend::advance() {
   if (host_.is_stopping()) return kNoLook;
   if (faults_) faults_->faults().end_due();
   restart_volume_when_due();
-  return std::min({computers_.advance(), options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
+  const Clock::time_point computers_due = computers_.advance();
+  const std::optional<Duration> expiry = faults_ ? faults_->kept().end_due() : std::nullopt;
+  return std::min({computers_due,
+                   expiry ? Clock::now() + std::chrono::nanoseconds(*expiry) : kNoLook,
+                   options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
                    volume_revival_.due().value_or(kNoLook),
                    faults_ ? faults_->faults().next_look().value_or(kNoLook) : kNoLook});
 }

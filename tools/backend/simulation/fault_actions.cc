@@ -27,26 +27,6 @@ LinkRule link_rule(const Order& order) {
   return rule;
 }
 
-// Links on which a rule could never do anything.
-std::optional<Error> link_refused(const Order& order, const Hit& hit) {
-  const Effect effect = order.kind->effect;
-  const bool heartbeats_only = effect == Effect::kDuplicate || effect == Effect::kReorder;
-  const std::optional<Traffic> only = order.only_traffic();
-  const std::string name(order.kind->name);
-  if (heartbeats_only && only && *only != Traffic::kHeartbeat) {
-    return Error{Code::kInvalidParameter,
-                 "The fault " + name + " does nothing to streams, only to heartbeats.",
-                 "Omit the parameter class."};
-  }
-  const bool hits_volume = std::any_of(hit.links.begin(), hit.links.end(), fault::is_of_volume);
-  if (!hits_volume || (!heartbeats_only && !only)) return std::nullopt;
-  return Error{Code::kInvalidParameter,
-               "The fault " + name +
-                   " has no effect on the links of the shared volume, which carry only a stream "
-                   "without a traffic class.",
-               heartbeats_only ? "Use link-delay or link-loss." : "Use class=all."};
-}
-
 }  // namespace
 
 World::Evidence evidence_of(const Order& order) {
@@ -290,8 +270,7 @@ FaultActions::Undo FaultActions::add_rules(const std::vector<fault::Link>& links
   };
 }
 
-Result<FaultActions::Undo> FaultActions::rule_links(const Order& order, const Hit& hit) {
-  if (const auto error = link_refused(order, hit)) return *error;
+FaultActions::Undo FaultActions::rule_links(const Order& order, const Hit& hit) {
   std::vector<fault::Link> links = hit.links;
   if (order.kind->place == Place::kNode) {
     links = fault::links_between(hit.nodes, fault::others_than(hit.nodes, world_.members()));
@@ -301,14 +280,8 @@ Result<FaultActions::Undo> FaultActions::rule_links(const Order& order, const Hi
   return add_rules(links, {link_rule(order)});
 }
 
-Result<FaultActions::Undo> FaultActions::reset_links(const Order& order, const Hit& hit) {
-  if (const auto error = link_refused(order, hit)) return *error;
-  const std::optional<Traffic> only = order.only_traffic();
-  if (only == Traffic::kHeartbeat) {
-    return Error{Code::kInvalidParameter, "Heartbeats have no connection that could be reset.",
-                 "Use link-cut or link-loss."};
-  }
-  for (const auto& [from, to] : hit.links) world_.network().reset(from, to, only);
+FaultActions::Undo FaultActions::reset_links(const Order& order, const Hit& hit) {
+  for (const auto& [from, to] : hit.links) world_.network().reset(from, to, order.only_traffic());
   return Undo();
 }
 

@@ -56,8 +56,8 @@ class FaultActions {
   Undo grey(const Hit& hit);
   Undo open_nothing(const Hit& hit);
   // network
-  Result<Undo> rule_links(const fault::Order& order, const Hit& hit);
-  Result<Undo> reset_links(const fault::Order& order, const Hit& hit);
+  Undo rule_links(const fault::Order& order, const Hit& hit);
+  Undo reset_links(const fault::Order& order, const Hit& hit);
   Undo add_rules(const std::vector<fault::Link>& links, const std::vector<LinkRule>& rules);
   // disk and shared volume
   Undo rule_disks(const StorageRule& rule, const Hit& hit);

@@ -154,6 +154,7 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
                        : std::string();
   if (!spared) return spared.error();
   const std::string& weakened = spared.value();
+  if (const auto error = control::traffic_refused(order)) return *error;
   Result<FaultActions::Undo> undo = actions_.perform(order, hit);
   if (!undo) {
     const Error& error = undo.error();

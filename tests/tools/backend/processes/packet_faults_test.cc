@@ -106,9 +106,10 @@ TEST_F(PacketFaultsTest, AnEndThatTheKernelRefusesIsTriedAgain) {
   EXPECT_FALSE(faults_.next_look().has_value());
 }
 
-TEST_F(PacketFaultsTest, HitNodesThatRun) {
+TEST_F(PacketFaultsTest, IncludeTheLinksOfANodeThatIsDown) {
   gone_ = "node-2";
-  EXPECT_THROW(inject("link-cut node-2->node-1"), Failure);
+  inject("link-cut node-2->node-1");
+  EXPECT_TRUE(is_cut(2, 1));
   EXPECT_THROW(inject("isolate node-2"), Failure);
   inject("link-cut volume->node-1");
   EXPECT_FALSE(treated_.empty());

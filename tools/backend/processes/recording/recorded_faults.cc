@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <optional>
+#include <utility>
 
 #include "cluster/fault/effect_traits.h"
 #include "cluster/fault/named_hit.h"
@@ -77,8 +78,7 @@ void RecordedFaults::ended(const handover::Process& performer, std::uint64_t id)
   const bool is_paused = fault.paused.erase(performer) > 0;
   if (!part.empty() && !is_paused) act(performer, part.mapped(), false);
   if (!fault.parts.empty() || fault.told_as == 0) return;
-  checker_.fault_healed(fault.told_as);
-  faults_.erase(found);
+  checker_.fault_healed(std::exchange(fault.told_as, 0));  // A restarted node may resume it.
 }
 
 void RecordedFaults::process_starts(NodeId node) {
