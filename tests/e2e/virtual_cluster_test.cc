@@ -3,6 +3,7 @@
 #include <csignal>
 
 #include "tests/e2e/running_cluster.h"
+#include "tools/backend/operations/supervised_cluster.h"
 
 namespace failsim::test {
 namespace {
@@ -93,6 +94,21 @@ TEST_F(VirtualCluster, APausedClockAdvancesOnlyForClientsThatWait) {
   EXPECT_EQ(enum_name_in(object("node show node-3"), "state"), "Up");
   succeed("time resume");
   EXPECT_TRUE(poll_until_true([this, resumed = time()] { return time() != resumed; }));
+}
+
+// On a busy machine, real time passes while a paused cluster gets none.
+TEST_F(VirtualCluster, RealTimeDoesNotCountAgainstAnOperationWhileTheClockIsPaused) {
+  start("--realistic");
+  create_web();
+  succeed("time pause");
+  cli::SupervisedCluster cluster(client());
+  const control::Deadline deadline(cluster, kSecond);
+  client().poll("/v1/events?since=" + std::to_string(last_event()),
+                std::chrono::milliseconds(1500));
+  EXPECT_FALSE(deadline.has_passed());
+  EXPECT_FALSE(deadline.until([] { return false; }).get());
+  succeed("node restart node-1");
+  EXPECT_EQ(enum_name_in(object("node show node-1"), "state"), "Up");
 }
 
 TEST_F(VirtualCluster, ServesOtherClientsDuringALongRunThatCanBeInterrupted) {

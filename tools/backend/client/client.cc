@@ -118,7 +118,7 @@ HttpAnswer Client::send(HttpRequest& request) {
   request.is_in_lockstep = clock_.is_in_lockstep();
   const ClusterClock::TimePoint began = clock_.now();
   HttpAnswer answer = exchange(request);
-  clock_.has_waited_until(began + answer.virtual_time);
+  clock_.has_waited(began, answer.virtual_time);
   return answer;
 }
 

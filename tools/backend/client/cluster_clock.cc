@@ -18,6 +18,7 @@ ClusterClock::Nanoseconds& skipped_by_thread() {
   return skipped;
 }
 
+thread_local ClusterClock::Nanoseconds virtual_time_of_thread{0};
 thread_local std::stop_token end_of_waits;
 
 }  // namespace
@@ -49,8 +50,14 @@ ClusterClock::Nanoseconds ClusterClock::wall_time() const {
   return Nanoseconds(answer.at("ns").to_number<std::int64_t>());
 }
 
-void ClusterClock::has_waited_until(TimePoint time) const {
-  skipped_by_thread() += std::max(time - now(), Nanoseconds(0));
+ClusterClock::Nanoseconds ClusterClock::time_waited() const {
+  const Nanoseconds all = now().time_since_epoch();  // It throws if the wait was canceled.
+  return is_virtual_ && !is_in_lockstep() ? virtual_time_of_thread : all;
+}
+
+void ClusterClock::has_waited(TimePoint began, Nanoseconds virtual_time) const {
+  skipped_by_thread() += std::max(began + virtual_time - now(), Nanoseconds(0));
+  virtual_time_of_thread += virtual_time;
 }
 
 void ClusterClock::sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress) {
@@ -64,11 +71,10 @@ void ClusterClock::pause_observer(Nanoseconds duration) {
   is_in_lockstep() ? sleep(duration) : std::this_thread::sleep_for(duration);
 }
 
-void ClusterClock::wait_for_change(Nanoseconds pause, TimePoint deadline) {
+void ClusterClock::wait_for_change(Nanoseconds pause, Nanoseconds most) {
   if (is_virtual_)
     pause = std::max<Nanoseconds>(std::chrono::milliseconds(250), unchanged_for_ / 4);
-  const Nanoseconds most = std::clamp(deadline - now(), Nanoseconds(0), pause);
-  pass(most, true);
+  pass(std::clamp(most, Nanoseconds(0), pause), true);
 }
 
 ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_change) {
@@ -93,6 +99,7 @@ ClusterClock::Nanoseconds ClusterClock::pass(Nanoseconds most, bool ends_at_chan
       {{"command", "time-run"}, {"ns", most.count()}, {"ends_at_change", ends_at_change}});
   const Nanoseconds passed(answer.at("ns").to_number<std::int64_t>());
   skipped_by_thread() += passed - (now() - began);
+  virtual_time_of_thread += passed;
   unchanged_for_ = answer.at("has_changed").as_bool() ? Nanoseconds(0) : unchanged_for_ + passed;
   return passed;
 }

@@ -30,6 +30,9 @@ class ClusterClock {
 
   bool is_in_lockstep() const { return page_ != nullptr; }
   TimePoint now() const;
+  // Returns the time by which polling loops give up. A virtual cluster may be paused, so only the
+  // time counts that it has let pass for this thread, however slow the machine is.
+  Nanoseconds time_waited() const;
   // Returns the time on this clock, given the present time on a monotonic clock of the system.
   std::int64_t now_ns(std::int64_t system_ns) const;
   // Returns the nodes' Unix time, without what `time advance` has added.
@@ -38,16 +41,16 @@ class ClusterClock {
   // `progress` gets the time that has passed, several times in each real second.
   void sleep(Nanoseconds duration, const std::function<void(Nanoseconds)>& progress = nullptr);
 
-  // Waits between two reads of a polling loop, but not beyond the deadline. With real processes, it
+  // Waits between two reads of a polling loop, but no longer than `most`. With real processes, it
   // sleeps for `pause`. A virtual cluster skips to its next change, in steps that grow while there
   // is none.
-  void wait_for_change(Nanoseconds pause, TimePoint deadline = TimePoint::max());
+  void wait_for_change(Nanoseconds pause, Nanoseconds most = Nanoseconds::max());
 
   // Pauses a client that only observes the cluster, and so skips no time unless it is in lockstep.
   void pause_observer(Nanoseconds duration);
 
-  // A request has lasted until this time, which a virtual cluster may have skipped to.
-  void has_waited_until(TimePoint time) const;
+  // A request has ended, for which a virtual cluster has let this time pass.
+  void has_waited(TimePoint began, Nanoseconds virtual_time) const;
 
  private:
   // Lets at most this time pass, and returns how much has passed.

@@ -60,7 +60,8 @@ bool send_line(int socket, const std::string& text) {
 std::string receive_line(int socket) {
   std::string line;
   char byte = 0;
-  while (line.size() < kMaximumLine && ::recv(socket, &byte, 1, 0) == 1 && byte != '\n') {
+  while (line.size() < kMaximumLine && TEMP_FAILURE_RETRY(::recv(socket, &byte, 1, 0)) == 1 &&
+         byte != '\n') {
     line += byte;
   }
   return line;

@@ -72,7 +72,7 @@ bool wait_until_gone(const NodeProcess& process, std::chrono::milliseconds limit
   const ClusterClock::TimePoint deadline = clock.now() + limit;
   while (is_alive(process)) {
     if (clock.now() >= deadline) return false;
-    clock.wait_for_change(limit, deadline);
+    clock.wait_for_change(limit, deadline - clock.now());
   }
   return true;
 }

@@ -40,10 +40,10 @@ bool poll_until_true(milliseconds limit, const std::function<bool()>& condition)
 
 bool poll_until_true(Client& client, milliseconds limit, const std::function<bool()>& condition) {
   ClusterClock& clock = client.clock();
-  const auto deadline = clock.now() + limit;
+  const auto deadline = clock.time_waited() + limit;
   while (!condition()) {
-    if (clock.now() >= deadline) return false;
-    clock.wait_for_change(kAskPause, deadline);
+    if (clock.time_waited() >= deadline) return false;
+    clock.wait_for_change(kAskPause, deadline - clock.time_waited());
   }
   return true;
 }

@@ -31,7 +31,7 @@ json::object agreed_quorum(Client& client) {
   while (client.clock().now() < deadline) {
     const NodeId node = client.directory().names().find_node(text_in(quorum_of(client), "seen_by"));
     if (client.ask(node, "/v1/time", kReadLimit).status != 200) {
-      client.clock().wait_for_change(std::chrono::milliseconds(10), deadline);
+      client.clock().wait_for_change(std::chrono::milliseconds(10));
       continue;
     }
     const HttpAnswer answer = client.ask(node, "/v1/quorum", kReadLimit);

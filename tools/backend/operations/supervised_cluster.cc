@@ -99,12 +99,12 @@ json::object to_json(const control::NodeOutcome& outcome) {
 }
 
 Time SupervisedCluster::now() {
-  return std::chrono::nanoseconds(client_.clock().now().time_since_epoch()).count();
+  return client_.clock().time_waited().count();
 }
 
 Task<> SupervisedCluster::pause(Time deadline) {
   client_.clock().wait_for_change(std::chrono::milliseconds(10),
-                                  ClusterClock::TimePoint(std::chrono::nanoseconds(deadline)));
+                                  std::chrono::nanoseconds(deadline - now()));
   co_return;
 }
 

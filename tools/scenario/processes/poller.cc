@@ -101,7 +101,7 @@ Sample Poller::sample() const {
 
 void Poller::wait(Duration at_most) {
   if (description_.is_virtual) {
-    clock_.wait_for_change({}, clock_.now() + std::chrono::nanoseconds(at_most));
+    clock_.wait_for_change({}, std::chrono::nanoseconds(at_most));
     return poll_simulation();
   }
   std::unique_lock lock(mutex_);
