@@ -22,7 +22,7 @@
 #include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/virtual/virtual_backend.h"
 #include "tools/control/computers.h"
-#include "tools/scenario/wait_command.h"
+#include "tools/scenario/processes/wait_command.h"
 
 namespace failsim::test {
 namespace {

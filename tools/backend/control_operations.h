@@ -17,7 +17,7 @@ struct WaitRequest {
   std::optional<Duration> timeout;
   std::optional<std::uint64_t> since;
 };
-// The language of conditions is in a higher layer (tools/scenario/wait_command.h).
+// The language of conditions is in a higher layer (tools/scenario/processes/wait_command.h).
 using ServeWait = json::object (*)(const Client&, const WaitRequest&);
 
 struct ControlOperation {

@@ -92,7 +92,7 @@ add_custom_target(build_commit
 target_sources(failsim_cli PRIVATE ${commit})
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it changes with every commit
 target_link_libraries(failsim_cli
-  PUBLIC wait_command incident_page report matrix explore whatif watch sweep virtual_backend http_routes CLI11::CLI11)
+  PUBLIC process_stage incident_page report matrix explore whatif watch sweep virtual_backend http_routes CLI11::CLI11)
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE allocator failsim_cli)

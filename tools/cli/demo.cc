@@ -22,7 +22,7 @@
 #include "tools/cli/stored_vm.h"
 #include "tools/control/computers.h"
 #include "tools/control/members.h"
-#include "tools/scenario/wait_command.h"
+#include "tools/scenario/processes/wait_command.h"
 
 namespace failsim::cli {
 namespace {

@@ -13,7 +13,7 @@
 #include "tools/backend/gateway.h"
 #include "tools/backend/virtual/virtual_backend.h"
 #include "tools/cli/import_option.h"
-#include "tools/scenario/wait_command.h"
+#include "tools/scenario/processes/wait_command.h"
 
 namespace failsim::cli {
 namespace {

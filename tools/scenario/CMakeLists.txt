@@ -51,6 +51,3 @@ add_library(scenario STATIC
   virtual/watched_condition.cc
   writer.cc)
 target_link_libraries(scenario PUBLIC cluster_file control model sim yaml_files PRIVATE yaml-cpp project_options)
-
-add_library(wait_command STATIC wait_command.cc)
-target_link_libraries(wait_command PUBLIC process_stage)

@@ -9,7 +9,7 @@
 #include "tools/cli/verb.h"
 #include "tools/scenario/command_step.h"
 #include "tools/scenario/processes/condition_wait.h"
-#include "tools/scenario/wait_command.h"
+#include "tools/scenario/processes/wait_command.h"
 
 namespace failsim::cli {
 namespace {

@@ -14,5 +14,6 @@ add_library(process_stage STATIC
   sample.cc
   sampled_condition.cc
   scenario_faults.cc
-  state_reader.cc)
+  state_reader.cc
+  wait_command.cc)
 target_link_libraries(process_stage PUBLIC scenario launcher recordings)

@@ -16,6 +16,7 @@
 #include "tools/scenario/processes/property_writer.h"
 #include "tools/scenario/processes/sampled_condition.h"
 #include "tools/scenario/processes/scenario_faults.h"
+#include "tools/scenario/processes/wait_command.h"
 #include "tools/scenario/run/commands.h"
 #include "tools/scenario/run/interpreter.h"
 
@@ -165,6 +166,7 @@ ClusterDescription launch_for(const Scenario& scenario, const ClusterDirectory& 
   LaunchOptions options{directory, creation_options(scenario)};
   options.faults = true;
   options.netns = netns;
+  options.serve_wait = serve_wait;
   options.record_limit_bytes = kRecordLimitBytes;
   options.exit_with = mark_of(::getpid());
   launch_in_background(options, Life::kUntilCallerEnds);

@@ -19,9 +19,15 @@ using control::Task;
 Task<> SimulatedCluster::pause(Time deadline) {
   constexpr Duration kPollInterval = 10 * kMillisecond;
   control::Callback<bool> timer;
-  world_.queue().at(std::clamp(deadline, now(), now() + kPollInterval),
-                    std::bind_front(timer.receiver(), true));
+  pauses_[++last_pause_] = timer.receiver();
+  end_pause_at(std::clamp(deadline, now(), now() + kPollInterval), last_pause_);
   co_await timer;
+}
+
+void SimulatedCluster::end_pause_at(Time time, std::uint64_t pause) {
+  world_.queue().at(time, [this, pause] {
+    if (const auto paused = pauses_.extract(pause)) paused.mapped()(true);
+  });
 }
 
 // ---- Computers ----------------------------------------------------------------------------------
@@ -215,6 +221,9 @@ class SimulatedCluster::WorldTrap final : public control::Trap {
       } catch (const cli::Failure& failure) {
         outcome_ = failure.error;
       }
+      // The next step begins at the moment of the strike.
+      for (const auto& [pause, resume] : cluster_.pauses_)
+        cluster_.end_pause_at(cluster_.now(), pause);
     };
     if (!cluster_.world_.breakpoints().insert({vm_id_, {at, at_breakpoint}}).second)
       fail(fault::breakpoint_in_use());

@@ -2,6 +2,7 @@
 // the members directly, and the event queue resumes the tasks that wait.
 #pragma once
 
+#include <map>
 #include <set>
 
 #include "tools/control/cluster.h"
@@ -78,6 +79,7 @@ class SimulatedCluster final : public control::Cluster {
  private:
   class WorldTrap;
 
+  void end_pause_at(Time time, std::uint64_t pause);
   // Returns the node that a client would ask, or throws.
   NodeId asked_node() const;
   // Returns the cluster database as soon as a client could read it. A patient read also waits
@@ -91,6 +93,8 @@ class SimulatedCluster final : public control::Cluster {
   VirtualFaults& faults_;
   const Version version_;
   const Mistakes mistakes_;
+  std::map<std::uint64_t, std::function<void(const bool&)>> pauses_;
+  std::uint64_t last_pause_ = 0;
   std::multiset<std::string> locks_;
   bool is_down_ = false;
   bool are_traps_given_up_ = false;

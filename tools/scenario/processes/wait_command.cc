@@ -1,4 +1,4 @@
-#include "tools/scenario/wait_command.h"
+#include "tools/scenario/processes/wait_command.h"
 
 #include "cluster/base/units.h"
 #include "tools/scenario/command_step.h"
