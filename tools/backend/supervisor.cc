@@ -395,7 +395,7 @@ json::object Supervisor::endpoints(const RunningProcesses& running) const {
   if (gateway_ && gateway_->access()) {
     found["winrm"] = json::object{{"endpoint", text_in(*gateway_->access(), "endpoint")},
                                   {"user", text_in(*gateway_->access(), "user")},
-                                  {"no_scripts", text_in(*gateway_->access(), "no_scripts")},
+                                  {"no_scripts", text_in(*gateway_->access(), "no_scripts"_opt)},
                                   {"file", options_.directory.winrm_file().string()}};
   }
   if (!options_.outside) return found;

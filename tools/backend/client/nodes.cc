@@ -91,7 +91,7 @@ void add_process_ids(const ClusterDirectory& directory, json::value& nodes) {
     const node::ComputerStatus status =
         computer_status(directory, names.find_node(text_in(node, "name")));
     pb::Node row;
-    row.set_incarnation(number_in(node, "incarnation"));
+    row.set_incarnation(number_in(node, "incarnation"_opt));
     // The rows of `status` have no incarnation.
     const std::string state = enum_name_in(node, "state");
     if (!node.contains("incarnation") && (state == "Up" || state == "Paused")) {

@@ -492,7 +492,7 @@ json::value FaultsOnProcesses::ask_node(NodeId node, const std::string& method,
   const std::optional<json::value> parsed = parse_json(answer.body);
   if (answer.status / 100 == 2 && parsed) return *parsed;
   const json::object error = parse_object(answer.body).value_or(json::object{});
-  fail(error_from_json(object_in(error, "error")));
+  fail(error_from_json(object_in(error, "error"_opt)));
 }
 
 }  // namespace

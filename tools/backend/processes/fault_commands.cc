@@ -23,7 +23,7 @@ FaultCommands::FaultCommands(const ClusterDirectory& directory,
 }
 
 json::object FaultCommands::obey(const std::string& verb, const json::object& command) {
-  const std::uint64_t id = number_in(command, "id");
+  const std::uint64_t id = number_in(command, "id"_opt);
   if (verb == "fault-id") return {{"id", faults_->next_id()}};
   if (verb == "fault-packets") {
     const fault::Kind* const kind = fault::find_kind(text_in(command, "kind"));

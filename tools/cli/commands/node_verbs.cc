@@ -65,7 +65,7 @@ json::array list_of_nodes(Context& context, const Arguments&) {
 std::string state_and_power(const json::object& node) {
   const std::string state = displayed_node_state(node);
   const std::string computer = text_in(node, "computer");
-  if (flag_in(node, "is_shutdown_postponed")) return state + ", shutdown postponed";
+  if (flag_in(node, "is_shutdown_postponed"_opt)) return state + ", shutdown postponed";
   if (computer == "Booting") return state + ", booting";
   if (computer == "ShuttingDown") return state + ", shutting down";
   if (computer == "On" && text_in(node, "service") == "Stopped") return state + ", service stopped";
@@ -74,7 +74,7 @@ std::string state_and_power(const json::object& node) {
 
 // The nodes of older releases report no summary.
 std::string drain_summary(const json::object& node) {
-  return plain_in(object_in(node, "drain"), "summary");
+  return plain_in(object_in(node, "drain"_opt), "summary"_opt);
 }
 
 Listing node_listing() {
@@ -102,12 +102,12 @@ Columns drain_details(const json::object& drain) {
   if (drain.empty()) return {};
   Columns columns = {Column("drain", "", drain_summary)};
   for (const char* key : {"moving", "queued"}) {
-    if (array_in(drain, key).empty()) continue;
+    if (array_in(drain, optional_key(key)).empty()) continue;
     columns.emplace_back(key, "", [key](const json::object& node) {
       return names_column(key).text(node.at("drain").as_object());
     });
   }
-  if (!is_null_in(drain, "failure")) {
+  if (!is_null_in(drain, "failure"_opt)) {
     columns.emplace_back("drain_failure", "", [](const json::object& node) {
       return plain(node.at("drain").at("failure"));
     });
@@ -120,7 +120,7 @@ int show_node(Context& context, const Arguments& arguments) {
   for (const json::value& node : list_of_nodes(context, arguments)) {
     if (text_in(node.as_object(), "name") != name) continue;
     Columns columns = node_details();
-    for (Column& column : drain_details(object_in(node.as_object(), "drain")))
+    for (Column& column : drain_details(object_in(node.as_object(), "drain"_opt)))
       columns.push_back(std::move(column));
     print_with_problems(context, columns, "node", node.as_object());
     return 0;
