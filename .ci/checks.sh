@@ -50,7 +50,7 @@ test_shipped_build() {
 deep_tests() { test_shipped_build deep "$@"; }
 
 part_quick() { test_shipped_build dist; }
-part_seeds() { deep_tests --exclude-regex '^Deep/(Backends|Clients|Dashboard|PowerShell|Matrix\.|Migrations|Model\.|Endurance|Programs\.|Sweep\.)'; }
+part_seeds() { deep_tests --exclude-regex '^Deep/(Backends|Clients|Dashboard|PowerShell|Matrix\.|Migrations|Model\.|Endurance|Programs\.|Routes|Sweep\.)'; }
 # A scenario on real processes mostly waits, and uses about a third of a core.
 part_backends() { deep_tests --parallel 5 --tests-regex '^Deep/(Backends|Routes)'; }
 part_clients() { deep_tests --tests-regex '^Deep/(Clients|Dashboard|PowerShell)\.'; }

@@ -12,7 +12,6 @@
 #include <cassert>
 #include <coroutine>
 #include <exception>
-#include <functional>
 #include <optional>
 #include <utility>
 
@@ -76,24 +75,13 @@ class [[nodiscard]] Task {
   Handle handle_;
 };
 
-// Lets a task wait for a function that calls back exactly once, now or later.
-template <typename T>
-class Callback {
- public:
-  std::function<void(const T&)> receiver() {
-    return [this](const T& given) {
-      value_ = given;
-      if (caller_) caller_.resume();
-    };
-  }
+// Suspends a task, and stores the handle with which an event resumes it.
+struct Suspension {
+  bool await_ready() const { return false; }
+  void await_suspend(std::coroutine_handle<> task) const { handle = task; }
+  void await_resume() const {}
 
-  bool await_ready() const { return value_.has_value(); }
-  void await_suspend(std::coroutine_handle<> caller) { caller_ = caller; }
-  T await_resume() { return std::move(value_).value(); }
-
- private:
-  std::optional<T> value_;
-  std::coroutine_handle<> caller_;
+  std::coroutine_handle<>& handle;
 };
 
 }  // namespace failsim::control

@@ -40,8 +40,8 @@ add_library(scenario STATIC
   session.cc
   setup.cc
   step_reader.cc
-  virtual/operator.cc
   virtual/simulated_cluster.cc
+  virtual/simulated_requests.cc
   virtual/survival.cc
   virtual/virtual_actions.cc
   virtual/virtual_faults.cc

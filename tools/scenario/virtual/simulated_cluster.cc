@@ -18,16 +18,16 @@ using control::Task;
 
 Task<> SimulatedCluster::pause(Time deadline) {
   constexpr Duration kPollInterval = 10 * kMillisecond;
-  control::Callback<bool> timer;
-  pauses_[++last_pause_] = timer.receiver();
-  end_pause_at(std::clamp(deadline, now(), now() + kPollInterval), last_pause_);
-  co_await timer;
+  return wait(++last_wait_, std::clamp(deadline, now(), now() + kPollInterval));
 }
 
-void SimulatedCluster::end_pause_at(Time time, std::uint64_t pause) {
-  world_.queue().at(time, [this, pause] {
-    if (const auto paused = pauses_.extract(pause)) paused.mapped()(true);
-  });
+Task<> SimulatedCluster::wait(std::uint64_t id, Time end) {
+  world_.queue().at(end, [this, id] { end_wait(id); });
+  co_await control::Suspension{waits_[id]};
+}
+
+void SimulatedCluster::end_wait(std::uint64_t id) {
+  if (const auto waiting = waits_.extract(id)) waiting.mapped().resume();
 }
 
 // ---- Computers ----------------------------------------------------------------------------------
@@ -116,42 +116,6 @@ Task<const ClusterState*> SimulatedCluster::read(bool is_patient) {
   fail(is_patient ? Code::kTimeout : Code::kNotReady, "The cluster has no leader.", "");
 }
 
-Task<pb::Reply> SimulatedCluster::send(pb::Request request) {
-  if (request.request_state_change().timeout_ns() != 0) co_return co_await request_state(request);
-  control::Callback<pb::Reply> reply;
-  client_.ask(request, reply.receiver());
-  co_return co_await reply;
-}
-
-// As the HTTP API does, this answers when the job has reached the state, or with Timeout. The
-// request stays in force then.
-Task<pb::Reply> SimulatedCluster::request_state(pb::Request request) {
-  const pb::Request::RequestStateChange& change = request.request_state_change();
-  const control::Deadline deadline(*this, change.timeout_ns());
-  const auto answer = std::make_shared<std::optional<pb::Reply>>();
-  client_.ask(request, [answer](const pb::Reply& reply) { *answer = reply; });
-  pb::Reply reply;
-  do {
-    if (*answer && ((*answer)->code() != 0 || (*answer)->return_value() != 0)) co_return **answer;
-    const pb::Task* task = view_.state() == nullptr ? nullptr : view_.state()->task(change.job());
-    if (task == nullptr) continue;
-    reply.set_job_state(task->job().job_state());
-    const auto outcome = outcome_of(standing_of(task->job()), task->job().requested_state(),
-                                    change.requested_state());
-    if (!*answer || !outcome.has_value()) continue;
-    reply.set_return_value(static_cast<std::uint32_t>(*outcome));
-    co_return reply;
-  } while (co_await deadline.pause());
-  reply.set_return_value(static_cast<std::uint32_t>(ReturnValue::kTimeout));
-  co_return reply;
-}
-
-Task<pb::Reply> SimulatedCluster::ask(pb::Request request) {
-  const pb::Reply reply = co_await send(request);
-  if (reply.code() != 0) fail(static_cast<Code>(reply.code()), reply.message(), reply.next());
-  co_return reply;
-}
-
 Task<std::uint64_t> SimulatedCluster::setting(std::string name) {
   const ClusterState* state = co_await read(false);
   co_return state->cluster_dword(name);
@@ -222,8 +186,7 @@ class SimulatedCluster::WorldTrap final : public control::Trap {
         outcome_ = failure.error;
       }
       // The next step begins at the moment of the strike.
-      for (const auto& [pause, resume] : cluster_.pauses_)
-        cluster_.end_pause_at(cluster_.now(), pause);
+      cluster_.world_.queue().after(0, [&cluster = cluster_, id = wait_] { cluster.end_wait(id); });
     };
     if (!cluster_.world_.breakpoints().insert({vm_id_, {at, at_breakpoint}}).second)
       fail(fault::breakpoint_in_use());
@@ -237,6 +200,7 @@ class SimulatedCluster::WorldTrap final : public control::Trap {
     if (outcome_ && !*outcome_) fail(outcome_->error());
     if (outcome_) return outcome_->value();
     if (cluster_.are_traps_given_up_) fail(fault_.never_struck("The scenario ended first."));
+    wait_ = cluster_.last_wait_ + 1;  // The operation pauses next.
     return std::nullopt;
   }
 
@@ -245,6 +209,7 @@ class SimulatedCluster::WorldTrap final : public control::Trap {
   const std::string vm_id_;
   const fault::MigrationFault fault_;
   std::optional<Result<control::Strike>> outcome_;
+  std::uint64_t wait_ = 0;
 };
 
 void SimulatedCluster::give_up_traps() {

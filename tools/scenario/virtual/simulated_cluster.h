@@ -2,11 +2,11 @@
 // the members directly, and the event queue resumes the tasks that wait.
 #pragma once
 
+#include <list>
 #include <map>
 #include <set>
 
 #include "tools/control/cluster.h"
-#include "tools/scenario/virtual/operator.h"
 #include "tools/scenario/virtual/virtual_faults.h"
 #include "tools/scenario/virtual/virtual_observer.h"
 
@@ -18,14 +18,9 @@ class SimulatedCluster final : public control::Cluster {
   template <typename T = void>
   using Task = control::Task<T>;
 
-  SimulatedCluster(sim::World& world, const VirtualObserver& view, Operator& client,
-                   VirtualFaults& faults, Version version, Mistakes mistakes)
-      : world_(world),
-        view_(view),
-        client_(client),
-        faults_(faults),
-        version_(version),
-        mistakes_(mistakes) {}
+  SimulatedCluster(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
+                   Version version, Mistakes mistakes)
+      : world_(world), view_(view), faults_(faults), version_(version), mistakes_(mistakes) {}
 
   // A cluster is down between the commands `down` and `up`.
   bool is_down() const { return is_down_; }
@@ -36,7 +31,7 @@ class SimulatedCluster final : public control::Cluster {
   Task<pb::Reply> send(pb::Request request);
 
   Time now() override { return world_.now(); }
-  Duration time_limit() const override { return Operator::kTimeLimit; }
+  Duration time_limit() const override { return 30 * kSecond; }
   Task<> pause(Time deadline) override;
 
   std::vector<NodeId> members() const override;
@@ -79,22 +74,28 @@ class SimulatedCluster final : public control::Cluster {
  private:
   class WorldTrap;
 
-  void end_pause_at(Time time, std::uint64_t pause);
+  // Returns at the time `end`, or when end_wait() is called with the same ID.
+  Task<> wait(std::uint64_t id, Time end);
+  void end_wait(std::uint64_t id);
   // Returns the node that a client would ask, or throws.
   NodeId asked_node() const;
   // Returns the cluster database as soon as a client could read it. A patient read also waits
   // while there is no quorum.
   Task<const ClusterState*> read(bool is_patient);
-  Task<pb::Reply> request_state(pb::Request request);
+  Task<pb::Reply> deliver(pb::Request request);
+  Task<pb::Reply> ask_every_node(pb::Request request);
+  Task<std::optional<pb::Reply>> ask_node(NodeId node, pb::Request request, Time limit);
 
   sim::World& world_;
   const VirtualObserver& view_;
-  Operator& client_;
   VirtualFaults& faults_;
   const Version version_;
   const Mistakes mistakes_;
-  std::map<std::uint64_t, std::function<void(const bool&)>> pauses_;
-  std::uint64_t last_pause_ = 0;
+  std::map<std::uint64_t, std::coroutine_handle<>> waits_;
+  std::uint64_t last_wait_ = 0;
+  std::uint64_t last_client_ = 0;
+  NodeId preferred_ = kNoNode;
+  std::list<Task<pb::Reply>> state_requests_;  // They can outlast their timeouts.
   std::multiset<std::string> locks_;
   bool is_down_ = false;
   bool are_traps_given_up_ = false;

@@ -10,14 +10,18 @@
 
 namespace failsim::scenario {
 
-void VirtualActions::start(const Action& action, const Operator::Done& done) {
+void VirtualActions::start(const Action& action, const Done& done) {
   remove_ended_commands();
-  commands_.push_back({run(action, done), action.has("--fault")});
-}
-
-control::Task<> VirtualActions::run(Action action, Operator::Done done) {
   control::Task<pb::Reply> command =
       action.verb == "up" ? bring_up() : perform_command(*this, action, version_);
+  commands_.push_back({finish(std::move(command), done), action.has("--fault")});
+}
+
+void VirtualActions::start(const pb::Request& request, const Done& done) {
+  commands_.push_back({finish(cluster_.send(request), done)});
+}
+
+control::Task<> VirtualActions::finish(control::Task<pb::Reply> command, Done done) {
   done(co_await command);
 }
 
@@ -32,7 +36,7 @@ void VirtualActions::end_commands() {
   cluster_.give_up_traps();
   const auto is_waiting = [](const Command& one) { return one.has_fault && !one.task.has_ended(); };
   world_.run_until([&] { return std::ranges::none_of(commands_, is_waiting); },
-                   4 * Operator::kTimeLimit);
+                   4 * cluster_.time_limit());
   remove_ended_commands();
 }
 

@@ -11,16 +11,19 @@ namespace failsim::scenario {
 
 class VirtualActions final : private CommandTarget {
  public:
-  VirtualActions(sim::World& world, const VirtualObserver& view, Operator& client,
-                 VirtualFaults& faults, Version version, Mistakes mistakes)
+  using Done = std::function<void(const pb::Reply&)>;
+
+  VirtualActions(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
+                 Version version, Mistakes mistakes)
       : world_(world),
         view_(view),
         faults_(faults),
         version_(version),
-        cluster_(world, view, client, faults, version, mistakes) {}
+        cluster_(world, view, faults, version, mistakes) {}
 
   // Calls back once, now or later, with the answer that the command line would get.
-  void start(const Action& action, const Operator::Done& done);
+  void start(const Action& action, const Done& done);
+  void start(const pb::Request& request, const Done& done);
   // Gives up the faults that still wait for a migration, and lets their commands end.
   void end_commands();
   bool is_down() const override { return cluster_.is_down(); }
@@ -38,7 +41,7 @@ class VirtualActions final : private CommandTarget {
   bool was_evicted(NodeId node) override;
   control::Task<> take_down() override;
 
-  control::Task<> run(Action action, Operator::Done done);
+  control::Task<> finish(control::Task<pb::Reply> command, Done done);
   control::Task<pb::Reply> bring_up();
   void remove_ended_commands();
 

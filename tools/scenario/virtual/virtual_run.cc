@@ -89,16 +89,16 @@ class VirtualBackend final : public Backend {
         stops_at_violation_(stops_at_violation),
         machines_(world, scenario.version),
         faults_(world, scenario.seed ^ kFaultStream),
-        operator_(world),
-        actions_(world, machines_.observer(), operator_, faults_, scenario.version,
-                 mistakes_of(scenario)) {}
+        actions_(world, machines_.observer(), faults_, scenario.version, mistakes_of(scenario)) {}
 
   VirtualActions& actions() { return actions_; }
 
   Machines& machines() override { return machines_; }
   VirtualFaults& faults() override { return faults_; }
   void perform(const Action& action, const Done& done) override { actions_.start(action, done); }
-  void send(const pb::Request& request, const Done& done) override { operator_.ask(request, done); }
+  void send(const pb::Request& request, const Done& done) override {
+    actions_.start(request, done);
+  }
   void end_commands() override { actions_.end_commands(); }
   bool is_down() const override { return actions_.is_down(); }
   std::unique_ptr<BackgroundWriter> start_writer(const ObjectName& object,
@@ -122,7 +122,6 @@ class VirtualBackend final : public Backend {
   const bool stops_at_violation_;
   VirtualMachines machines_;
   VirtualFaults faults_;
-  Operator operator_;
   VirtualActions actions_;
 };
 
