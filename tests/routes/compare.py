@@ -62,6 +62,9 @@ OPERATIONS = [
     "fault inject isolate node-2",
     "fault inject freeze node-1 --survivable",
 ]
+# These have two right ends, so only their errors are compared. A node that prevents quorum rejoins only if the leader
+# has not given up its term during the restart.
+RACES = {("other-dead", "node start node-2 --prevent-quorum")}
 READS = {"list", "show", "watch", "table"}
 SETTLING_TIME = "15s"
 FAULT_TIME = "1h"
@@ -180,7 +183,7 @@ def main(program, state, *arguments):
                 cluster.enter(state)
                 error, printed = cluster.run(typed(operation))
                 cluster.must(f"time run {SETTLING_TIME}")
-                end = cluster.conditions()
+                end = "node(node-1).computer == On" if (state, operation) in RACES else cluster.conditions()
             print(f"{operation}: {error or 'accepted'}", flush=True)
             for route, difference_of in routes.items():
                 if difference := difference_of(program, folder, state, operation, error, end):
