@@ -5,6 +5,7 @@
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "tools/base/errors.h"
 #include "tools/base/readable.h"
 
 namespace failsim::cli {
@@ -12,7 +13,10 @@ namespace failsim::cli {
 const json::value& field_in(const json::object& object, JsonKey key) {
   static const json::value kNull;
   if (const json::value* value = object.if_contains(key.name)) return *value;
-  return kNull;
+  if (key.is_optional || object.empty()) return kNull;
+  fail(Code::kInvalidData,
+       "An answer or a file lacks the JSON key \"" + std::string(key.name) + "\".",
+       "The programs may be of different versions. Compare them with: failsim version");
 }
 
 std::string text_in(const json::object& object, JsonKey key) {

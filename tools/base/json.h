@@ -1,5 +1,6 @@
-// Reads the fields of JSON objects. A field that is null or of another type reads as empty. A read
-// of a key that may be missing must say so: text_in(vm, "owner"_opt).
+// Reads the fields of JSON objects. A read of a missing key throws a Failure, unless the call marks
+// the key as optional: text_in(vm, "owner"_opt). A field that is null or of another type reads as
+// empty. So does every key of an empty object, which stands for an object that is null or absent.
 #pragma once
 
 #include <concepts>
