@@ -183,7 +183,7 @@ inline bool is_absence(const Failure& failure) {
 // Limits the time of a polling loop.
 class Deadline {
  public:
-  static constexpr Duration kNoLimit = 24 * 3600 * kSecond;
+  static constexpr Duration kNoLimit = kSecond * 3600 * 24;
 
   Deadline(Cluster& cluster, Duration limit) : cluster_(cluster), at_(cluster.now() + limit) {}
   explicit Deadline(Cluster& cluster) : Deadline(cluster, cluster.time_limit()) {}

@@ -58,9 +58,10 @@ Task<> wait_until_exits_are_noticed(Cluster& cluster) {
   do {
     const Quorum quorum = cluster.quorum();
     if (!quorum.has_votes()) co_return;
-    if (!quorum.is_led) continue;
-    const std::vector<NodeRow> rows = co_await cluster.nodes();
-    if (std::ranges::none_of(rows, has_exited)) co_return;
+    if (quorum.is_led) {
+      const std::vector<NodeRow> rows = co_await cluster.nodes();
+      if (std::ranges::none_of(rows, has_exited)) co_return;
+    }
   } while (co_await deadline.pause());
 }
 

@@ -5,6 +5,8 @@
 // leaves the task through co_await or get(). Destroying a task abandons it, so nothing may resume
 // it afterwards. Arguments that are references must outlive the task.
 //
+// In a `do` loop whose condition has co_await, GCC 12 lets `continue` skip the condition. Avoid it.
+//
 // Asio's awaitable needs an executor to start and to resume, which would add events to a simulation
 // and a run loop to every command.
 #pragma once

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/base/incarnation.h"
 #include "cluster/migration/job.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/node_ids.h"

@@ -32,13 +32,13 @@ control::Task<pb::Reply> SimulatedCluster::send(pb::Request request) {
     if (!reply && delivery.has_ended()) reply = delivery.get();
     if (reply && (reply->code() != 0 || reply->return_value() != 0)) co_return *reply;
     const pb::Task* task = view_.state() == nullptr ? nullptr : view_.state()->task(change.job());
-    if (task == nullptr) continue;
-    answer.set_job_state(task->job().job_state());
-    const auto outcome = outcome_of(standing_of(task->job()), task->job().requested_state(),
-                                    change.requested_state());
-    if (!reply || !outcome.has_value()) continue;
-    answer.set_return_value(static_cast<std::uint32_t>(*outcome));
-    co_return answer;
+    if (task != nullptr) {
+      answer.set_job_state(task->job().job_state());
+      const auto outcome = outcome_of(standing_of(task->job()), task->job().requested_state(),
+                                      change.requested_state());
+      answer.set_return_value(static_cast<std::uint32_t>(outcome.value_or(ReturnValue::kTimeout)));
+      if (reply && outcome.has_value()) co_return answer;
+    }
   } while (co_await deadline.pause());
   answer.set_return_value(static_cast<std::uint32_t>(ReturnValue::kTimeout));
   co_return answer;
