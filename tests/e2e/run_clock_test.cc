@@ -81,9 +81,9 @@ class RunClockTest : public ClusterTest {
     cli::reset_to_snapshot(*sweep_, "start");
     clock_.emplace(cluster());
     clock_->after(2500ms, [this] {
-      cli::perform(client(), control::cut_power, NodeId{1});
+      cli::perform(*sweep_, control::cut_power, NodeId{1});
       cli::wait_for_rest(*sweep_);
-      cli::perform(client(), control::start_at_once, NodeId{1}, control::Start::kAsUsual);
+      cli::perform(*sweep_, control::start_at_once, NodeId{1}, control::Start::kAsUsual);
     });
     const cli::sweep::ProgramEnd end = play(
         "failsim node pause node-2 --drain; sleep 30; failsim node restart node-2; "
