@@ -13,7 +13,7 @@ Result<Faults::Id> Faults::inject(const Inject& inject, Version version, const P
   ids_by_label_[inject.label].push_back(id.value());
   if (version == Version::k1) return id;
   if (auto has_struck = strike_detector(inject.order, id.value())) {
-    armed_.push_back({inject, position, std::move(has_struck)});
+    armed_.push_back({inject, &inject, position, std::move(has_struck)});
   }
   return id;
 }

@@ -20,6 +20,7 @@ class Faults {
   // A failpoint or one-time fault of version 2 that has not struck yet.
   struct Armed {
     Inject inject;
+    const Inject* origin = nullptr;  // It only identifies the step, which may be gone.
     Position position;
     std::function<bool()> has_struck;
   };

@@ -40,7 +40,7 @@ Transcript Interpreter::run() {
   transcript_.ready_at = machines_.now();
   if (prepare() && perform_steps() && !is_over()) {
     backend_.end_commands();
-    if (!options_.skips_refused_faults) report_unused_faults();
+    report_unused_faults();
     if (!is_over() && scenario_.recovery != 0) recover();
   }
   notice_events();
@@ -297,11 +297,18 @@ bool Interpreter::perform(const Pause& pause, const Position& /*position*/) {
 // ---- After the last step ------------------------------------------------------------------------
 
 void Interpreter::report_unused_faults() {
+  const auto unused = [this](const Inject* inject, const Position& position,
+                             const std::optional<Complaint>& complaint) {
+    if (complaint && options_.on_unused_fault) options_.on_unused_fault(inject);
+    if (!options_.skips_refused_faults) report(position, complaint);
+  };
   for (const Faults::Armed& fault : faults_.armed())
-    report(fault.position, hit_nothing(fault.inject));
+    unused(fault.origin, fault.position, hit_nothing(fault.inject));
   for (const Trigger& trigger : triggers_) {
-    if (!trigger.has_run)
-      report(trigger.reaction->position, judge_idle(*trigger.reaction, scenario_.version));
+    if (trigger.has_run) continue;
+    const Reaction& reaction = *trigger.reaction;
+    unused(std::get_if<Inject>(&reaction.effect), reaction.position,
+           judge_idle(reaction, scenario_.version));
   }
 }
 

@@ -24,6 +24,8 @@ struct InterpreterOptions {
   // node dead.
   bool skips_refused_faults = false;
   std::function<void(const Inject&, bool is_injected)> on_fault = {};
+  // It gets each fault that would make the run inconclusive because it never struck.
+  std::function<void(const Inject*)> on_unused_fault = {};
   // From the first step on, this is called whenever the cluster may have changed.
   std::function<void()> on_change = {};
 };

@@ -132,6 +132,7 @@ InterpreterOptions interpreter_options(const VirtualRunOptions& given) {
     options.on_fault = [&given](const Inject& inject, bool is_injected) {
       (*given.faults)[&inject].push_back(is_injected);
     };
+    options.on_unused_fault = [&given](const Inject* inject) { (*given.faults)[inject] = {false}; };
   }
   return options;
 }
