@@ -231,7 +231,7 @@ TEST_P(MigrationRequests, EndAsDocumentedWithTheirTrueDowntime) {
         cancels ? client().write("POST", "/v1/vms/web/cancel-migration")
                 : client().write("POST", "/v1/jobs/" + job + "/request-state-change",
                                  {{"requested_state", "Suspend"}, {"no_wait", true}});
-    code = enum_value_in(answer.as_object(), "return_value");
+    code = enum_value_in(answer.as_object(), "return_value"_opt);
   } catch (const cli::Failure& failure) {
     code = static_cast<std::uint64_t>(failure.error.code);
   }
