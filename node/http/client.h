@@ -22,7 +22,7 @@ struct HttpCall {
   Secret secret;                            // proven, never sent
   std::string request_id;                   // empty = none
   std::string body;                         // JSON; empty = none
-  std::chrono::milliseconds timeout{5000};  // of the whole exchange
+  std::chrono::milliseconds timeout{5000};  // for the request and its response
   bool is_virtual = false;                  // If set, the timeout also applies to virtual time.
   bool is_in_lockstep = false;              // If set, it applies only to virtual time.
   std::string user_agent = {};

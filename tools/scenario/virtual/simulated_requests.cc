@@ -20,7 +20,7 @@ control::Task<pb::Reply> SimulatedCluster::ask(pb::Request request) {
 }
 
 // As the HTTP API does, this answers a request for a job's state when the job has reached it, or
-// with Timeout. The request stays in force then.
+// with Timeout. A timeout does not withdraw the request.
 control::Task<pb::Reply> SimulatedCluster::send(pb::Request request) {
   const pb::Request::RequestStateChange& change = request.request_state_change();
   if (change.timeout_ns() == 0) co_return co_await deliver(request);
