@@ -42,6 +42,12 @@ struct OutputMark {
   std::int64_t time_ns = 0;
 };
 
+// Virtual time has had to follow real time because of this wait.
+struct RealTimeWait {
+  std::string program;  // This is the name of the process. It is empty if that is unknown.
+  std::string wait;     // Examples are "nanosleep" and "a connection to 127.0.0.1:5432".
+};
+
 struct ProgramEnd {
   // A signal gives 128 plus its number. A program that was stopped has no exit code.
   std::optional<int> exit;
@@ -55,6 +61,7 @@ struct ProgramEnd {
   std::chrono::milliseconds real_duration{0};
   // It is false on real processes, and if virtual time had to follow real time.
   bool is_time_exact = false;
+  std::vector<RealTimeWait> real_time_waits;
 
   std::string output;  // It contains standard output and standard error.
   std::vector<OutputMark> output_marks;
