@@ -34,6 +34,7 @@ void bench_busy_programs(const Options& options, Report& report);
 void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);
 void bench_script_sweep(const Options& options, Report& report);
+void bench_hang(const Options& options, Report& report);
 void bench_search(const Options& options, Report& report);
 void bench_soak(const Options& options, Report& report);
 

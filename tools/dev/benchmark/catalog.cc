@@ -39,6 +39,8 @@ std::vector<Bench> all_benches() {
        bench_sweep},
       {"script-sweep", "simulated over real time of the sweep of a rolling reboot, on one core",
        Chosen::kByAll, bench_script_sweep},
+      {"hang", "the cost of a run in which a script polls for ever, against an ordinary run",
+       Chosen::kByAll, bench_hang},
       {"dashboard-large", "first paint and filtering with 64 simulated nodes and 8,000 VMs",
        Chosen::kByAll, bench_large_dashboard},
       {"dashboard", "the page under load for --count minutes, and 500 readers of the stream",

@@ -1,6 +1,6 @@
 // Measures a fault through the control endpoint, a reset to a snapshot, what a fault sweep adds to
-// each run on real processes, and how much faster than the simulated time it sweeps a PowerShell
-// script.
+// each run on real processes, how much faster than the simulated time it sweeps a PowerShell
+// script, and what a run costs in which that script hangs.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -19,6 +19,9 @@ constexpr std::uint32_t kResets = 9;
 constexpr std::uint32_t kFaults = 41;
 constexpr int kVms = 20;
 constexpr double kLeastSpeedup = 100;
+constexpr double kMostRunsForHang = 5;
+constexpr const char* kRollingReboot =
+    FAILSIM_SOURCE_DIR "/tests/examples/maintenance/Restart-Nodes.ps1";
 
 // A cluster, which may run another release.
 class ResetCluster {
@@ -164,12 +167,12 @@ std::string powershell_folder() {
   return result.output;
 }
 
-CommandResult sweep_rolling_reboot(int nodes, int vms, const std::vector<std::string>& options) {
+CommandResult sweep_script(const std::string& script, int nodes, int vms,
+                           const std::vector<std::string>& options) {
   const cli::fs::path place = new_directory();
   const Undo undo([&place] { discard(place); });
   const std::string cluster = (place / "cluster.yaml").string();
   std::ofstream(cluster) << cluster_file(nodes, vms);
-  const std::string script = FAILSIM_SOURCE_DIR "/tests/examples/maintenance/Restart-Nodes.ps1";
   std::vector<std::string> words = {"sh", "-c", R"(PATH=$0:$PATH exec "$@")", powershell_folder()};
   words.insert(words.end(), {"taskset", "--cpu-list", std::to_string(::sched_getcpu())});
   words.insert(words.end(), {beside("failsim"), "fault", "sweep", "--output", "json", "--report",
@@ -180,30 +183,51 @@ CommandResult sweep_rolling_reboot(int nodes, int vms, const std::vector<std::st
   return swept;
 }
 
+json::object result_of_sweep(const CommandResult& swept) {
+  const std::optional<json::object> result = cli::parse_object(swept.output);
+  if (!result || !result->contains("runs")) cli::fail(Code::kInvalidState, swept.errors, "");
+  return *result;
+}
+
+// Returns the real time of a run with its reset and its checks, in seconds.
+double cost_of_run(const json::value& run) {
+  return (run.at("real_ms").to_number<double>() + run.at("overhead_ms").to_number<double>()) / 1e3;
+}
+
+// Returns the rolling reboot without its deadline, and with a poll every 5 s.
+std::string endless_rolling_reboot() {
+  std::ifstream original(kRollingReboot);
+  std::string text;
+  for (std::string line; std::getline(original, line);) {
+    if (line.ends_with("# check: deadline")) continue;
+    text += line.find("Start-Sleep") == std::string::npos ? line : "Start-Sleep -Seconds 5";
+    text += '\n';
+  }
+  return text;
+}
+
 // Returns the simulated time of the script's runs, divided by the real time of the whole command
 // with its start, baselines and report. A run that hangs counts in neither.
 double measure_speedup(int nodes, int vms, const std::vector<std::string>& options,
                        Report& report) {
-  const CommandResult swept = sweep_rolling_reboot(nodes, vms, options);
-  const std::optional<json::object> result = cli::parse_object(swept.output);
-  if (!result || !result->contains("runs")) cli::fail(Code::kInvalidState, swept.errors, "");
+  const CommandResult swept = sweep_script(kRollingReboot, nodes, vms, options);
+  const json::object result = result_of_sweep(swept);
   double simulated = 0;
   double real = swept.seconds;
   std::vector<double> costs;
-  for (const json::value& run : result->at("runs").as_array()) {
-    const auto seconds = [&run](const char* key) { return run.at(key).to_number<double>() / 1e3; };
-    const double cost = seconds("real_ms") + seconds("overhead_ms");
+  for (const json::value& run : result.at("runs").as_array()) {
+    const double cost = cost_of_run(run);
     if (run.at("outcome") == "hang") {
       real -= cost;
     } else {
-      simulated += seconds("duration_ms");
+      simulated += run.at("duration_ms").to_number<double>() / 1e3;
       costs.push_back(cost);
     }
   }
   if (costs.empty()) cli::fail(Code::kInvalidState, "No run has ended. " + swept.errors, "");
   const std::string size = std::to_string(nodes) + " nodes, " + std::to_string(vms) + " VMs";
   report.add(size, "script_runs", static_cast<double>(costs.size()), "runs");
-  report.add(size, "script_cases_not_run", result->at("not_run").to_number<double>(), "cases");
+  report.add(size, "script_cases_not_run", result.at("not_run").to_number<double>(), "cases");
   report.add(size, "script_real_time_per_run", costs, "s");
   report.add(size, "script_real_time", real, "s");
   report.add(size, "script_simulated_over_real", simulated / real, "times");
@@ -241,6 +265,34 @@ void bench_script_sweep(const Options& options, Report& report) {
       measure_speedup(3, 6, {}, report) >= kLeastSpeedup,
       "a rolling reboot of three nodes is swept 100 times faster than its simulated time");
   measure_speedup(8, 200, {"--budget", std::to_string(minutes) + "m"}, report);
+}
+
+void bench_hang(const Options& options, Report& report) {
+  const cli::fs::path place = new_directory();
+  const Undo undo([&place] { discard(place); });
+  const std::string script = (place / "Restart-Nodes.ps1").string();
+  std::ofstream(script) << endless_rolling_reboot();
+  std::vector<std::string> selection;
+  if (options.is_short) selection = {"--kinds", "node-never-returns,answer-slow,migration-fails"};
+  const json::object result = result_of_sweep(sweep_script(script, 3, 6, selection));
+  discard(place);
+  std::vector<double> hangs;
+  std::vector<double> ordinary;
+  for (const json::value& run : result.at("runs").as_array()) {
+    if (run.at("outcome") != "hang") {
+      ordinary.push_back(cost_of_run(run));
+    } else if (run.at("kind") == "node-never-returns") {
+      hangs.push_back(cost_of_run(run));
+    }
+  }
+  if (hangs.empty() || ordinary.empty())
+    cli::fail(Code::kInvalidState, "The sweep lacks a run that hangs, or one that ends.", "");
+  const double ratio = median(hangs) / median(ordinary);
+  report.add("3 nodes, 6 VMs", "hang_real_time", hangs, "s");
+  report.add("3 nodes, 6 VMs", "ordinary_real_time", ordinary, "s");
+  report.add("3 nodes, 6 VMs", "hang_over_ordinary", ratio, "times");
+  report.expect(ratio <= kMostRunsForHang,
+                "a script that polls every 5 s for ever costs at most five ordinary runs");
 }
 
 void bench_sweep(const Options& options, Report& report) {
