@@ -26,7 +26,7 @@ class SweepFaults : public ClusterTest {
     EXPECT_TRUE(result.contains("runs")) << ended.err;
     Outcomes found;
     for (const json::value& run : result.at("runs").as_array()) {
-      EXPECT_NE(run.at("verdict"), "inconclusive") << run;
+      EXPECT_TRUE(run.at("verdict") != "inconclusive" || run.at("outcome") == "hang") << run;
       found[cli::plain(run.at("case"))] = cli::plain(run.at("outcome"));
       for (const json::value& left : run.at("unfinished").as_array()) {
         if (left.at("check") == "no deadline") found[cli::plain(run.at("case"))] += ", no deadline";
@@ -76,7 +76,7 @@ TEST_F(SweepFaults, ExcuseACleanUpThatIsRefusedUntilItsDeadline) {
 }
 
 TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
-  const std::string options = "--on virtual --realistic --kinds migration-stuck";
+  const std::string options = "--on virtual --kinds migration-stuck";
   EXPECT_EQ(
       outcomes(options,
                "failsim node drain B --no-wait; "
@@ -85,6 +85,14 @@ TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
       (Outcomes{{"pauseNode/B:migration-stuck", "gave-up, no deadline"}}));
   EXPECT_EQ(outcomes(options, "failsim node drain B"),
             (Outcomes{{"pauseNode/B:migration-stuck", "gave-up"}}));
+}
+
+TEST_F(SweepFaults, StopALoopOnAClusterAtRestAsAHang) {
+  // The loop would end after 75 minutes, and the limit of the whole run is 100 minutes.
+  EXPECT_EQ(outcomes("--on virtual --only 1:refused",
+                     "sleep 600; failsim node pause A && exit; "
+                     "for poll in $(seq 900); do failsim node list; sleep 5; done; false"),
+            (Outcomes{{"pauseNode/A:refused", "hang"}}));
 }
 
 TEST_F(SweepFaults, WarnOfARequestWithoutATimeout) {

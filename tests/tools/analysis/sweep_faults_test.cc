@@ -5,8 +5,11 @@
 
 #include "cluster/base/random.h"
 #include "cluster/base/unicode.h"
+#include "tools/analysis/sweep/driver/time_limit.h"
+#include "tools/analysis/sweep/faults/case_queue.h"
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/faults/recorder.h"
+#include "tools/analysis/sweep/faults/stall_detector.h"
 
 namespace failsim::cli::sweep::planning {
 namespace {
@@ -187,6 +190,91 @@ TEST(SweepPlan, RunsTheSameStepOnAnotherNodeLast) {
     const std::string& name = one[0].request.name;
     return name != "pauseNode/B" && name != "start/A" && name != "start/B";
   }));
+}
+
+TEST(SweepPlan, RunsLikelyHangsLast) {
+  Recorded program;
+  program.drains("A", "B");
+  program.drains("B", "A");
+  program.restarts("B");
+  std::vector<Case> cases;
+  for (const char* name :
+       {"restartNode/B:node-never-returns", "pauseNode/A:migration-stuck", "pauseNode/A:refused",
+        "pauseNode/B:refused", "start/A:node-dead", "pauseNode/B:answer-lost"})
+    cases.push_back(program.named(name));
+  const auto order_with_hang_at = [&cases](std::optional<std::size_t> hang) {
+    CaseQueue queue(cases);
+    std::vector<std::size_t> order;
+    while (const auto index = queue.take()) {
+      order.push_back(*index);
+      if (index == hang) queue.note_hang(cases[*index]);
+    }
+    return order;
+  };
+  EXPECT_EQ(order_with_hang_at({}), (std::vector<std::size_t>{2, 3, 4, 5, 0, 1}));
+  EXPECT_EQ(order_with_hang_at(2), (std::vector<std::size_t>{2, 4, 5, 0, 1, 3}));
+}
+
+// A loop of a program that sends the same request several times in each poll.
+struct PollingLoop {
+  Duration pause = 5 * kSecond;
+  Duration response_time = 0;
+  int requests = 4;
+
+  // Returns the number of the poll after which the program has stalled, or 0 if it has not.
+  int run(int polls) {
+    Options options;
+    options.is_virtual = true;
+    const auto limit = time_limit_of(options, UsualDuration(), {}).stall.value();
+    for (int poll = 1; poll <= polls; ++poll) {
+      for (int sent = 0; sent < requests; ++sent) {
+        request.time_ns = request.answered_ns + (sent == 0 ? pause : 0) + 10 * kMillisecond;
+        detector.arrived(request);
+        request.answered_ns = request.time_ns + response_time;
+        detector.answered(request);
+      }
+      if (detector.has_stalled(limit)) return poll;
+    }
+    return 0;
+  }
+
+  Request request = {};
+  StallDetector detector = {};
+};
+
+TEST(SweepStall, EndsAnEndlessLoopAfterTheLimit) {
+  EXPECT_EQ(PollingLoop().run(2000), 780);  // 779 gaps of 5.01 s are just over 65 minutes.
+}
+
+TEST(SweepStall, LetsALoopCountAnHourOfPauses) {
+  EXPECT_EQ(PollingLoop().run(720), 0);
+  EXPECT_EQ((PollingLoop{.pause = kSecond, .requests = 30}).run(3600), 0);
+  EXPECT_EQ((PollingLoop{.pause = kSecond, .response_time = kSecond}).run(3600), 0);
+  // A sleep of 5 s follows a ping that times out.
+  EXPECT_EQ((PollingLoop{.pause = 9 * kSecond}).run(720), 0);
+}
+
+TEST(SweepStall, AllowsForTheBaselineAndTheFaultAndYieldsToATimeout) {
+  using namespace std::chrono_literals;
+  Options options;
+  EXPECT_FALSE(time_limit_of(options, UsualDuration{10min}, 0min).stall);
+  options.is_virtual = true;
+  EXPECT_FALSE(time_limit_of(options, std::nullopt, 0min).stall);
+  EXPECT_EQ(time_limit_of(options, UsualDuration{10min}, 65min).stall, 130min);
+  EXPECT_EQ(time_limit_of(options, UsualDuration{2h}, 1min).stall, 241min);
+  options.timeout = 3h;
+  EXPECT_FALSE(time_limit_of(options, UsualDuration{10min}, 0min).stall);
+}
+
+TEST(SweepStall, StartsAgainAfterAnEventOrANewRequest) {
+  PollingLoop loop;
+  EXPECT_EQ(loop.run(720), 0);
+  ++loop.request.last_event;
+  EXPECT_EQ(loop.run(720), 0);
+  ++loop.request.origin.line;
+  EXPECT_EQ(loop.run(720), 0);
+  loop.request.line = "GET /v1/vms";
+  EXPECT_EQ(loop.run(2000), 780);
 }
 
 TEST(SweepPlan, AddsASecondFaultOnlyAfterTheFirst) {

@@ -297,21 +297,52 @@ TEST_F(SweepReport, RefusesOrReportsAShardWithAnyDamagedField) {
   EXPECT_GT(refused, values.size());
 }
 
-TEST_F(SweepReport, ShowsTheTimeLeftWithoutFloodingALog) {
+// Returns the log of a sweep whose first runs take these times, and whose clock ticks every second.
+std::string progress_log(const json::object& run, std::size_t planned,
+                         const std::vector<int>& durations, std::size_t jobs = 1,
+                         std::optional<seconds> budget = {}) {
+  testing::internal::CaptureStderr();
+  SweepProgress::Clock::time_point now;
+  SweepProgress progress(true, budget, jobs, now);
+  progress.plan(planned);
+  for (const int duration : durations) {
+    progress.started(text_at(run, "case"), now);
+    for (int tick = 0; tick < duration; ++tick) progress.refresh(now += seconds(1));
+    progress.finished(run, now);
+  }
+  return testing::internal::GetCapturedStderr();
+}
+
+TEST_F(SweepReport, ShowsTheTimeLeftWithoutALineForEachRun) {
   const json::object failed = add(Outcome::kHarm);
-  const auto log_with = [&](std::optional<seconds> budget) {
-    testing::internal::CaptureStderr();
-    const SweepProgress::Clock::time_point start;
-    SweepProgress progress(true, budget, start);
-    progress.plan(2000, start);
-    for (int run = 1; run <= 2000; ++run) progress.finished(failed, start + seconds(run));
-    return testing::internal::GetCapturedStderr();
-  };
-  const std::string log = log_with({});
-  EXPECT_PRED2(has, log, "[1/2000] FAIL  pauseNode/A:refused  (1 failed, about 33 min left)\n");
+  const std::vector<int> durations(2000, 1);
+  const std::string log = progress_log(failed, 2000, durations);
+  EXPECT_PRED2(has, log, "[1/2000] FAIL  pauseNode/A:refused  (1 failed)\n");
+  EXPECT_PRED2(has, log, "[8/2000] 8 failed, about 33 min left; running pauseNode/A:refused");
   EXPECT_PRED2(has, log, "(2000 failed)\n");
-  EXPECT_LT(std::ranges::count(log, '\n'), 30);
-  EXPECT_PRED2(has, log_with(seconds(31)), "(1 failed, about 30 s left)");
+  EXPECT_LT(std::ranges::count(log, '\n'), 300);
+  EXPECT_PRED2(has, progress_log(failed, 2000, durations, 2), "8 failed, about 17 min left");
+  EXPECT_PRED2(has, progress_log(failed, 2000, durations, 1, seconds(39)),
+               "8 failed, about 30 s left");
+}
+
+TEST_F(SweepReport, LeavesTwoHangsOutOfTheTimeLeft) {
+  const std::string log = progress_log(add(Outcome::kHarm), 305, {400, 400, 1, 1, 1, 10});
+  EXPECT_PRED2(has, log, "[5/305] 5 failed, about 5 min left");
+  EXPECT_EQ(log.find("about"), log.find("about 5 min left"));
+}
+
+TEST_F(SweepReport, ShowsProgressEveryTenSecondsWhileNothingEnds) {
+  const std::string log = progress_log(add(Outcome::kHarm), 2, {600});
+  EXPECT_PRED2(has, log, "[0/2] 0 failed; running pauseNode/A:refused for 8 s\n");
+  EXPECT_GE(std::ranges::count(log, '\n'), 60);
+
+  testing::internal::CaptureStderr();
+  const SweepProgress::Clock::time_point start;
+  SweepProgress progress(true, {}, 1, start);
+  progress.status("Running twice without faults", start);
+  progress.refresh(start + seconds(9));
+  EXPECT_EQ(testing::internal::GetCapturedStderr(), "Running twice without faults for 9 s\n");
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 add_library(sweep STATIC
   faults/active_fault.cc
   faults/capacity_faults.cc
+  faults/case_queue.cc
   faults/cases.cc
   faults/interceptor.cc
   faults/kinds.cc
@@ -13,6 +14,7 @@ add_library(sweep STATIC
   faults/request.cc
   faults/request_faults.cc
   faults/run_faults.cc
+  faults/stall_detector.cc
   faults/wait_tracker.cc
   faults/work_faults.cc
   judge/baseline.cc

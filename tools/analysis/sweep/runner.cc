@@ -84,6 +84,8 @@ void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
 
   RunFaults faults(client_, clock, options_, plan.faults, run, kill_program);
   faults.begin();
+  const TimeLimit limit = time_limit_of(options_, plan.usual, faults.added_time());
+  if (limit.stall) faults.limit_stall(*limit.stall);
   const auto invariants =
       options_.always.empty() ? nullptr : watch_invariants(client_, options_.always, since);
   run.began_ns = clock.now().count();
@@ -96,13 +98,15 @@ void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
   start.keeps_files = keeps_files;
   start.input = plan.input;
   start.on_output = plan.on_output;
-  std::vector<ProgramEnd> ends =
-      run_within(time_limit_of(options_, plan.usual, faults.added_time()), *program_, clock,
-                 std::move(start), kill);
+  std::vector<ProgramEnd> ends = run_within(limit, *program_, clock, std::move(start), kill);
   run.ended_ns = clock.now().count();
   run.program = std::move(ends.front());
   if (ends.size() > 1) run.other_copy = std::move(ends.back());
   interceptor.stop();
+  if (faults.has_stalled()) {
+    mark_as_stalled(run.program, limit);
+    if (run.other_copy) mark_as_stalled(*run.other_copy, limit);
+  }
   if (plan.stop.stop_requested()) return;
   if (!has_cluster()) {
     fail(Code::kInvalidState, "The command has stopped the sweep's cluster.",

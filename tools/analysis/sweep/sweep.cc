@@ -12,6 +12,7 @@
 #include "tools/analysis/sweep/driver/interruption.h"
 #include "tools/analysis/sweep/driver/trials.h"
 #include "tools/analysis/sweep/driver/workspace.h"
+#include "tools/analysis/sweep/faults/case_queue.h"
 #include "tools/analysis/sweep/replay/fingerprint.h"
 #include "tools/analysis/sweep/replay/replay_line.h"
 #include "tools/analysis/sweep/replay/request_log.h"
@@ -38,7 +39,7 @@ std::optional<RecordedSweep> usable_recording(const Options& options,
 class Sweep {
  public:
   Sweep(const Options& options, bool shows_progress)
-      : options_(options), progress_(shows_progress, options.budget) {}
+      : options_(options), progress_(shows_progress, options.budget, options.jobs) {}
 
   SweepEnd run() {
     try {
@@ -93,15 +94,16 @@ class Sweep {
     const std::size_t first_number = planned_ + 1;
     planned_ += cases.size();
     progress_.plan(cases.size());
-    std::atomic<std::size_t> next = 0;
+    CaseQueue queue(cases);
     const auto work = [&](Runner* runner) {
       try {
-        for (std::size_t index = next++; index < cases.size() && has_time() && !is_failing_fast_;
-             index = next++) {
-          run_case(*runner, cases[index], first_number + index);
+        for (auto index = queue.take(); index && has_time() && !is_failing_fast_;
+             index = queue.take()) {
+          const json::object row = run_case(*runner, cases[*index], first_number + *index);
+          if (row.at("outcome") == "hang") queue.note_hang(cases[*index]);
         }
       } catch (...) {
-        next = cases.size();  // The other jobs stop, too.
+        queue.clear();  // The other jobs stop, too.
         throw;
       }
     };
@@ -115,22 +117,25 @@ class Sweep {
     return !options_.budget || std::chrono::steady_clock::now() - began_ < *options_.budget;
   }
 
-  void run_case(Runner& runner, const Case& faults, std::size_t number) {
+  // Returns the run's row of the result.
+  json::object run_case(Runner& runner, const Case& faults, std::size_t number) {
     const std::string name = name_of(faults);
+    progress_.started(name);
     std::list<Run> runs;
     Trial trial = trials_.perform({.faults = faults}, &*preparation_, runner, runs);
     trial.replay = replay_line(options_, name, report_.folder());
     const json::object log = request_log_of(trial.runs);
     trial.fields["request_log"] = save_request_log(report_.folder(), number, log).string();
     if (recorded_) trial.fields["replayed"] = compare_with_recorded(*recorded_, name, log);
-    const json::object row = report_.add_run(number, trial);
+    json::object row = report_.add_run(number, trial);
     ++finished_;
     progress_.finished(row);
     if (row.at("verdict") == "fail" && options_.fails_fast) is_failing_fast_ = true;
-    if (row.at("verdict") != "pass") return;
+    if (row.at("verdict") != "pass") return row;
     add_later_cases(follow_ups(faults, runs.front(), preparation_->cases, options_));
     if (options_.has_pairs && faults.size() == 1)
       add_later_cases(selected_cases(cases_after(faults, runs.front()), options_));
+    return row;
   }
 
   void add_later_cases(std::vector<Case> cases) {
@@ -142,6 +147,7 @@ class Sweep {
   }
 
   json::object finish(Ending ending, const std::string& error = "") {
+    progress_.status("Writing the report");
     if (!preparation_)
       return report_.finish_without_baseline(addresses_of(baseline_runs_), ending, error);
     return report_.finish(planned_ - finished_ + later_cases_.size() + dropped_cases_, ending,
@@ -156,7 +162,10 @@ class Sweep {
   std::optional<RecordedSweep> recorded_ = usable_recording(options_, fingerprint_);
   const std::int64_t start_time_ns_ =
       recorded_ ? recorded_->preparation.start_time_ns : default_start_time_ns();
-  std::list<Runner> runners_ = start_runners(options_, start_time_ns_);
+  std::list<Runner> runners_ = start_runners(options_, start_time_ns_, [this] {
+    progress_.status("Setting up the cluster");
+    progress_.keep_showing();
+  });
   Interruption interruption_;
   Report report_{options_};
   const Trials trials_{options_, interruption_.token()};

@@ -27,12 +27,20 @@ TimeLimit time_limit_of(const Options& options, const std::optional<UsualDuratio
   const std::chrono::milliseconds with_retries = 3 * usual->on_cluster_clock + added;
   if (!options.is_virtual) return {with_retries + 30s};
   // Many scripts wait for an hour before they give up.
-  return {with_retries + 70min, 5 * usual->real + 90s};
+  return {with_retries + 70min, 5 * usual->real + 90s,
+          std::max<std::chrono::milliseconds>(65min, 2 * usual->on_cluster_clock) + added};
 }
 
 bool keeps_pace(std::chrono::duration<double> simulated, std::chrono::duration<double> real,
                 std::chrono::duration<double> limit) {
   return simulated / limit > real / kBearableRealTime;
+}
+
+void mark_as_stalled(ProgramEnd& end, const TimeLimit& limit) {
+  if (end.stopped != StopReason::kKilled) return;
+  end.stopped = StopReason::kTimeLimit;
+  end.stop_detail = "was still polling after " + whole_seconds_text(limit.stall.value()) +
+                    " in which nothing happened in the cluster; --timeout lifts this limit";
 }
 
 std::vector<ProgramEnd> run_within(const TimeLimit& limit, Program& program, RunClock& clock,

@@ -25,6 +25,8 @@ struct TimeLimit {
   // Virtual time hardly skips for a program that waits for something else. From this real time on,
   // the run has to keep pace.
   std::optional<std::chrono::milliseconds> real = {};
+  // The program may poll for this long while nothing happens (faults/stall_detector.h).
+  std::optional<std::chrono::milliseconds> stall = {};
 };
 
 // `added` is how long the faults of the run may delay a patient program.
@@ -34,6 +36,9 @@ TimeLimit time_limit_of(const Options& options, const std::optional<UsualDuratio
 // Returns true if a run that has simulated so much will reach `limit` in bearable real time.
 bool keeps_pace(std::chrono::duration<double> simulated, std::chrono::duration<double> real,
                 std::chrono::duration<double> limit);
+
+// Turns the end of a program that was killed for exceeding `limit.stall` into a hang.
+void mark_as_stalled(ProgramEnd& end, const TimeLimit& limit);
 
 // This sets the limit and the stop token of `start`.
 std::vector<ProgramEnd> run_within(const TimeLimit& limit, Program& program, RunClock& clock,

@@ -62,7 +62,8 @@ void check_before_start(const Options& options) {
   check_program(options.command.front());
 }
 
-std::list<Runner> start_runners(const Options& options, std::int64_t start_time_ns) {
+std::list<Runner> start_runners(const Options& options, std::int64_t start_time_ns,
+                                const std::function<void()>& before_setup) {
   set_user_agent(node::kSweepUserAgent);
   const fs::path scratch = guarded_scratch_folder(options);
   // Unlike the progress, these warnings are also printed with --output json.
@@ -80,6 +81,7 @@ std::list<Runner> start_runners(const Options& options, std::int64_t start_time_
     clusters.emplace_back(options.directory.value_or(ClusterDirectory(folder / "cluster")), folder);
     options.launch(clusters.back().first, start_time_ns);
   }
+  if (before_setup) before_setup();
   std::list<Runner> runners;
   for (const auto& [directory, folder] : clusters) runners.emplace_back(options, directory, folder);
   return runners;

@@ -16,7 +16,8 @@ std::chrono::milliseconds ActiveFault::length() const {
   const ClusterState& cluster = context_.run.start.cluster;
   const bool has_windows_timing = cluster.cluster_dword("RebootTime") != 0 ||
                                   cluster.cluster_dword("ResiliencyDefaultPeriod") != 0;
-  return has_windows_timing && context_.clock.is_virtual() ? own.with_windows_timing : own.usual;
+  const bool is_long = has_windows_timing || own.outlasts_deadlines();
+  return is_long && context_.clock.is_virtual() ? own.with_windows_timing : own.usual;
 }
 
 std::chrono::milliseconds ActiveFault::outlasting_length() const {

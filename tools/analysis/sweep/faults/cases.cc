@@ -200,13 +200,17 @@ std::vector<Case> follow_ups(const Case& faults, const Run& run, const std::vect
   return cases;
 }
 
+CaseFamily family_of(const Case& faults) {
+  return {equivalence_key(faults.back().request), faults.back().fault};
+}
+
 void sort_most_different_first(std::vector<Case>& cases) {
-  std::map<std::pair<std::string, const SweepFault*>, std::size_t> rounds;
+  std::map<CaseFamily, std::size_t> rounds;
   std::map<std::pair<std::size_t, const SweepFault*>, std::size_t> uses_in_round;
   std::map<std::tuple<std::size_t, std::size_t, const SweepFault*>, Case> ranked;
   for (Case& one : cases) {
     const SweepFault* const fault = one.back().fault;
-    const std::size_t round = rounds[{equivalence_key(one.back().request), fault}]++;
+    const std::size_t round = rounds[family_of(one)]++;
     ranked.emplace(std::tuple(round, uses_in_round[{round, fault}]++, fault), std::move(one));
   }
   cases.clear();

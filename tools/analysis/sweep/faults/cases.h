@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tools/analysis/sweep/faults/kinds.h"
@@ -51,8 +52,13 @@ std::vector<Case> selected_cases(std::vector<Case> cases, const Options& options
 std::vector<Case> follow_ups(const Case& faults, const Run& run, const std::vector<Case>& all,
                              const Options& options);
 
-// Sorts by the last fault: first every combination of a step of the program and a kind once, then
-// each a second time, and so on. Within such a round, every kind is tried before one is repeated.
+// The cases of a family end with the same kind of fault at the same step of the program, for
+// example in a loop over the nodes.
+using CaseFamily = std::pair<std::string, const SweepFault*>;
+CaseFamily family_of(const Case& faults);
+
+// Sorts one case of every family first, then a second one of each, and so on. Within such a round,
+// every kind is tried before one is repeated.
 void sort_most_different_first(std::vector<Case>& cases);
 
 // These keep what is needed to perform and to report a case. The second throws for other input.

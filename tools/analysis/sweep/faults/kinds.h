@@ -31,6 +31,9 @@ inline constexpr std::size_t kMostRetriedActions = 3 * kMostChanges / 5;
 struct FaultLength {
   std::chrono::seconds usual{0};
   std::chrono::seconds with_windows_timing{0};  // This applies only in virtual time.
+
+  // Such a fault tests the program's deadline, which does not depend on the cluster's timing.
+  bool outlasts_deadlines() const { return with_windows_timing >= kLongWait; }
 };
 
 struct SweepFault {
@@ -43,6 +46,11 @@ struct SweepFault {
   FaultLength length = {};
 
   bool is_always_long() const { return length.usual >= kLongWait; }
+  // Returns true if the program may wait for something that takes over an hour, or never happens.
+  bool is_endless() const {
+    return length.outlasts_deadlines() ||
+           (effect == PerformedFault::Effect::kKeepsNodeDown && length.usual.count() == 0);
+  }
 };
 
 // The kinds that are likeliest to find a bug come first.

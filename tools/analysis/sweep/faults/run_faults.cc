@@ -112,6 +112,7 @@ void RunFaults::intercept(const Interception& interception) {
   Request request = arriving_request(*arrival, context.client.directory());
   request.time_ns = context.clock.now().count();
   const RequestRecorder::Ticket ticket = context.recorder.arrived(request);
+  stall_.arrived(request);
   ActiveFault* striking = nullptr;
   for (const auto& fault : faults_) {
     if (fault->strikes(request)) {
@@ -140,6 +141,9 @@ void RunFaults::intercept(const Interception& interception) {
     record_response(context, reply.message, request);
   }
   context.recorder.ended(ticket, request);
+  stall_.answered(request);
+  if (stall_limit_ && stall_.has_stalled(*stall_limit_) && !std::exchange(has_stalled_, true))
+    context.interrupt();
   lock.unlock();
   if (reply.delay.count() != 0) context.clock.sleep(reply.delay, interception.stop_descriptor());
   interception.reply(reply.message);

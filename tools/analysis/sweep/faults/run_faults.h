@@ -7,10 +7,12 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/faults/interceptor.h"
+#include "tools/analysis/sweep/faults/stall_detector.h"
 #include "tools/analysis/sweep/run_clock.h"
 
 namespace failsim::cli::sweep {
@@ -30,6 +32,9 @@ class RunFaults {
   void begin();
   // Returns how much longer a patient program may need because of the faults.
   std::chrono::milliseconds added_time() const;
+  // Has the program killed when it has polled for so long while nothing happened in the cluster.
+  void limit_stall(std::chrono::milliseconds limit) { stall_limit_ = limit; }
+  bool has_stalled() const { return has_stalled_; }
   // Follows one request from its arrival to its response.
   void intercept(const Interception& interception);
   // Lets the work that a fault has struck end, and heals the faults, except those that never end.
@@ -39,6 +44,9 @@ class RunFaults {
  private:
   const std::unique_ptr<FaultContext> context_;
   std::vector<std::unique_ptr<ActiveFault>> faults_;
+  StallDetector stall_;
+  std::optional<std::chrono::milliseconds> stall_limit_;
+  bool has_stalled_ = false;
 };
 
 // Heals the faults that finish() has left in place, so that the program can run again without them.
