@@ -40,6 +40,7 @@ class Runner {
   void run_again(const RunPlan& plan, const Run& previous, Run& run);
 
   void check(const TimedFault& fault) { check_timed_fault(client_, fault); }
+  const ClusterDirectory& directory() const { return client_.directory(); }
   bool has_cluster() const { return client_.directory().supervised().has_value(); }
 
  private:
