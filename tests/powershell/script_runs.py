@@ -31,6 +31,29 @@ CONTINUES = r"""param([switch] $Resume)
     Register-ScheduledTask resume $action -Trigger $trigger -Force | Out-Null
     try { Set-Content state 1; Restart-Computer -Force; Start-Sleep 3600 } finally { Remove-Item state }"""
 
+HIDDEN_CALLS = """try { Get-First } catch { }
+    $null = Get-Command Get-Probe, probe -ErrorAction SilentlyContinue
+    Import-Module FailoverClusters, PSWindowsUpdate -ErrorAction SilentlyContinue
+    Invoke-Command HV02 { try { Get-OnNode } catch { } }
+    Start-Job { try { Get-InJob } catch { } } | Receive-Job -Wait
+    1 | ForEach-Object -Parallel { try { Get-InThread } catch { } }
+    Get-CimInstance Win32_Nothing -ComputerName HV01 -ErrorAction Ignore
+    try { Get-ClusterNode -Nothing } catch { }"""
+HIDDEN_NAMES = ("cmdlet Get-First", "module PSWindowsUpdate", "cmdlet Get-OnNode", "cmdlet Get-InJob",
+                "cmdlet Get-InThread", "class Win32_Nothing", "parameter Get-ClusterNode -Nothing")
+MOCKS = r"""$MockedModules = 'Vendor'
+    $calls = 0
+    function Get-Firmware { "ü$((++$script:calls))" }
+    function Get-ClusterNode { "mocked $(FailoverClusters\Get-ClusterNode @args)" }
+    function flash.exe { "flash $args"; $global:LASTEXITCODE = 7 }
+    function Microsoft.Update.Session { @{ IsMock = $true } }"""
+MOCKED_CALLS = r"""#Requires -Modules @{ ModuleName = 'Vendor'; ModuleVersion = '2.1' }
+    . ./expect.ps1
+    Import-Module FailoverClusters
+    Expect { (Get-Firmware) -eq 'ü1' -and (Invoke-Command HV02 { Vendor\Get-Firmware }) -eq 'ü2' }
+    Expect { (Get-ClusterNode HV01) -eq 'mocked HV01' -and (C:\Tools\flash.exe a) -eq 'flash a' }
+    Expect { (Start-Job { Get-Firmware } | Receive-Job -Wait) -eq 'ü1' }"""
+
 
 def children_of(parent: int) -> Iterator[str]:
     for process in pathlib.Path("/proc").glob("[0-9]*"):
@@ -106,6 +129,38 @@ class Quick(ScriptTest):
         output = (self.folder / "runs/latest/baseline.txt").read_text()
         self.assertIn(r"HV03 continues in C:\Windows\System32.", output)
 
+    def test_hidden_calls_of_missing_commands_make_a_run_inconclusive(self):
+        script = HIDDEN_CALLS + r"""
+            try { powershell.exe -Command 'try { Get-InChild } catch { }' } catch { }
+            try { & C:\Tools\flash.exe } catch { }
+            try { New-Object -ComObject Microsoft.Update.Session } catch { }
+            Register-ScheduledTask t (New-ScheduledTaskAction wusa.exe) | Start-ScheduledTask
+            Read-Host 'This prompt stops the script'"""
+        ended = self.failsim("run", script, "--output", "json")
+        run = json.loads(ended.stdout)
+        self.assertEqual((ended.returncode, run["verdict"], run["outcome"]), (3, "inconclusive", None), run)
+        self.assertCountEqual(run["missing_commands"], [
+            *HIDDEN_NAMES, "cmdlet Get-InChild", "cmdlet flash.exe", "class Microsoft.Update.Session", "cmdlet wusa"])
+        unfilled = self.failsim("run", script, "--mocks", run["mocks_template"])
+        self.assertEqual(unfilled.returncode, 64)
+        self.assertIn("still has Complete-ThisMock in line", unfilled.stderr)
+
+    def test_mocks_reach_every_powershell_and_begin_afresh_in_each_run(self):
+        (self.folder / "mocks.ps1").write_text(MOCKS, "utf-16", newline="\r\n")
+        script = MOCKED_CALLS + r"""
+            Expect { (powershell.exe -Command Get-Firmware) -eq 'ü1' -and (cmd /c flash b) -eq 'flash b' }
+            Expect { (Start-Process flash.exe -PassThru).ExitCode -eq 7 }
+            Expect { (New-Object -ComObject Microsoft.Update.Session).IsMock }
+            try { Add-ClusterGroup a -ErrorAction Stop } catch { try { Send-Alert } catch { } }
+            Add-ClusterGroup b -ErrorAction Stop"""
+        ended = self.failsim("fault sweep", script, "--mocks", "mocks.ps1", "--kinds", "refused", "--output", "json")
+        result = json.loads(ended.stdout)
+        self.assertEqual({run["case"]: run["verdict"] for run in result["runs"]},
+                         {"createGroup/a:refused": "inconclusive", "createGroup/b:refused": "pass"}, result)
+        self.assertEqual((ended.returncode, result["missing_commands"]), (3, ["cmdlet Send-Alert"]))
+        self.assertEqual(result["mocked"][::4], ["Get-Firmware", "module Vendor"])
+        self.assertIn("--mocks mocks.ps1", result["runs"][0]["replay"])
+
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
         self.assertIn("failsim powershell install", ended.stderr)
@@ -119,6 +174,55 @@ class Quick(ScriptTest):
 
 
 class Deep(ScriptTest):
+    def command(self, script, *options):
+        (self.folder / "a.ps1").write_text(script)
+        words = ["failsim", "run", "--import", "cluster.yaml", "--output", "json", *options]
+        ended = subprocess.run(
+            [*words, "--", "pwsh", "-NoProfile", "a.ps1"], cwd=self.folder, capture_output=True, text=True, check=False)
+        return ended.returncode, json.loads(ended.stdout)
+
+    def test_powershell_of_a_command_reports_missing_commands_and_loads_mocks(self):
+        for script, names in (HIDDEN_CALLS, HIDDEN_NAMES), (MOCKED_CALLS, ["module Vendor"]):
+            code, run = self.command(script)
+            self.assertEqual((code, run["missing_commands"]), (3, sorted(names)), run)
+        (self.folder / "mocks.ps1").write_text(MOCKS, "utf-8-sig", newline="\r\n")
+        code, run = self.command(MOCKED_CALLS, "--mocks", "mocks.ps1")
+        self.assertEqual((code, run["outcome"]), (0, "done"), run)
+
+    def test_missing_command_in_the_baseline_leaves_only_harm_to_report(self):
+        script = """try { Send-Alert } catch { }
+            try { Add-ClusterGroup a -ErrorAction Stop } catch { Stop-Computer HV02 -Force; Start-Sleep 600 }
+            try { Add-ClusterGroup b -ErrorAction Stop } catch { }"""
+        runs = self.result("fault sweep", script, "--only", "1:refused", "--only", "2:refused")["runs"]
+        self.assertEqual([(run["verdict"], run["outcome"]) for run in runs], [("fail", "harm"), ("inconclusive", None)])
+        script = "Add-ClusterGroup a -ErrorAction Stop; Send-Alert"
+        (run,) = self.result("fault sweep", script, "--only", "1:refused")["runs"]
+        self.assertEqual(run["problems"], ["the baseline called what failsim lacks: cmdlet Send-Alert"])
+        ended = self.failsim("fault sweep", "$ErrorActionPreference = 'Stop'; Send-Alert")
+        self.assertEqual(ended.returncode, 3)
+        self.assertIn("the script called what failsim lacks: cmdlet Send-Alert", ended.stderr)
+        self.assertIn("add --mocks FILE", ended.stdout)
+
+    def test_changed_mocks_need_a_new_baseline(self):
+        mocks = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "mocks.ps1"
+        options = "Add-ClusterGroup a -ErrorAction Stop", "--mocks", str(mocks), "--only", "1:refused"
+        mocks.write_text("function Send-Alert { }")
+        self.assertEqual(self.failsim("fault sweep", *options).returncode, 0)
+        mocks.write_text("function Send-Alert { 1 }")
+        self.assertIn(f"{mocks} has changed", self.failsim("fault sweep", *options, "--baseline", "runs/latest").stderr)
+
+    def test_bad_mocks_file_is_refused_with_its_cause(self):
+        causes = {
+            None: "does not exist", b"": "has no function", b"\nfunction a {": "syntax error in line 2",
+            "function a { }".encode("utf-16-le"): "UTF-16 without a byte order mark",
+            b"$MockedModules = Get-Date": "names in quotes in line 1", b"$MockedModules = '../a'": "no module's name"}
+        for content, cause in causes.items():
+            if content is not None:
+                (self.folder / "mocks.ps1").write_bytes(content)
+            ended = self.failsim("run", "1", "--mocks", "mocks.ps1")
+            self.assertEqual(ended.returncode, 64)
+            self.assertIn(cause, ended.stderr)
+
     def test_prompts_of_all_kinds_on_real_processes(self):
         script = r""". .\expect.ps1
             Expect { (Read-Host Name) -eq 'first' -and [Console]::ReadLine() -eq 'y' }

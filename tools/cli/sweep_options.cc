@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/driver/invariant_probe.h"
+#include "tools/analysis/sweep/program/mocks.h"
 #include "tools/analysis/sweep/replay/replay_line.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/virtual/virtual_backend.h"
@@ -36,6 +37,9 @@ std::vector<Argument> sweep_run_arguments() {
              "Run this PowerShell file in a sandbox that emulates Windows, with a copy of its "
              "folder. It defaults to --on virtual --realistic"),
       option("--run-on", "NODE", "Run the script on this node instead of a management computer"),
+      option("--mocks", "FILE",
+             "Load the functions of this PowerShell file into every PowerShell of the run, as "
+             "stand-ins for commands that failsim lacks"),
       repeated_option(
           "--answer", "[PROMPT=]TEXT",
           "Answer the prompts that contain PROMPT, or the other prompts in order; may be repeated"),
@@ -179,6 +183,7 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
                                const std::string& verb) {
   sweep::Options options;
   read_program(arguments, verb, options);
+  if (arguments.given("--mocks")) options.mocks = sweep::read_mocks(arguments.text("--mocks"));
   options.setup = arguments.text("--setup");
   options.expect = arguments.all("--expect");
   options.always = arguments.all("--always");

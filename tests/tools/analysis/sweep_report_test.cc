@@ -105,14 +105,49 @@ TEST_F(SweepReport, GroupsRunsByTheirLineAndQuotesIt) {
   std::vector<std::size_t> sizes;
   for (const json::value& finding : result.at("findings").as_array())
     sizes.push_back(finding.at("cases").as_array().size());
-  EXPECT_EQ(sizes, (std::vector<std::size_t>{20, 1, 30}));
+  EXPECT_EQ(sizes, (std::vector<std::size_t>{19, 1, 1, 30}));
   EXPECT_PRED2(has, summary(result),
                "      fault at: Patch.ps1:1: Suspend-ClusterNode $n\n"
                "      look at: Patch.ps1:2 (Restart-Computer): Reboot '<i>'\n"
                "      again: replay <i>\n"
-               "      or: <i> broke (pauseNode/A:refused)\n"
-               "      outcome: harm in 20 runs\n");
-  EXPECT_LT(summary_lines(result).size(), 30U);
+               "      outcome: harm in 19 runs\n");
+  EXPECT_LT(summary_lines(result).size(), 35U);
+}
+
+TEST_F(SweepReport, GivesEachBugOfALineItsOwnHeadlineWithTheWorstFirst) {
+  for (const char* check : {"overlap", "overlap", "majority", "stopped with VMs", "rerun quorum"}) {
+    check_ = check;
+    add(Outcome::kHarm);
+  }
+  const json::object result = finish();
+  json::array checks;
+  for (const json::value& finding : result.at("findings").as_array())
+    checks.push_back(finding.at("check"));
+  EXPECT_EQ(checks, (json::array{"rerun quorum", "stopped with VMs", "majority", "overlap"}));
+}
+
+TEST_F(SweepReport, NamesMissingCommandsAndMocksAndWritesAFirstMocksFile) {
+  options_.mocks = {.file = "m.ps1", .text = "", .functions = {"Send-<i>"}, .modules = {"Vendor"}};
+  run_.program.missing_commands = {"cmdlet Get-A"};
+  report_->add_baseline(run_, {});
+  run_.program.missing_commands = {"cmdlet a;b", "cmdlet get-a", "module B"};
+  add(Outcome::kHarm);
+  const json::object result = finish();
+  EXPECT_EQ(result.at("missing_commands"),
+            (json::array{"cmdlet Get-A", "cmdlet a;b", "cmdlet get-a", "module B"}));
+  EXPECT_EQ(result.at("mocked"), (json::array{"Send-<i>", "module Vendor"}));
+  EXPECT_PRED2(has, summary(result), "These were mocked: Send-<i>, module Vendor.\n");
+  EXPECT_PRED2(has, file("report.html"), "These were mocked: Send-&lt;i&gt;, module Vendor.");
+  for (const std::string& text : {summary(result), file("report.html"), file("junit.xml")}) {
+    EXPECT_PRED2(has, text, "failsim lacks the cmdlet Get-A, ");
+    EXPECT_PRED2(has, text, text_at(result, "mocks_template"));
+    EXPECT_PRED2(has, text, "PowerShell 7 ran the script, not Windows PowerShell 5.1.");
+  }
+  const std::string mocks = file("mocks.ps1");
+  EXPECT_PRED2(has, mocks,
+               "\nfunction Get-A {\n    Complete-ThisMock\n}\n\n# failsim lacks the cmdlet a;b.");
+  EXPECT_PRED2(has, mocks, "\n# $MockedModules += 'B'\n");
+  EXPECT_FALSE(has(mocks, "get-a"));
 }
 
 TEST_F(SweepReport, QuotesOnlyScriptsInTheFolder) {
@@ -157,7 +192,7 @@ TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
   report_->add_baseline(run_, {});
   EXPECT_PRED2(has, summary(finish()), "does not simulate: cmdlet Get-ADUser\n");
   EXPECT_PRED2(has, file("junit.xml"), "does not simulate: cmdlet Get-ADUser");
-  EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).back(),
+  EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).at(2),
             "WARNING  the script goes on after an error: No such user.");
 }
 

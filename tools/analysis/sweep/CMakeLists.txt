@@ -35,6 +35,8 @@ add_library(sweep STATIC
   program/clock_library.cc
   program/command_program.cc
   program/host_protection.cc
+  program/missing_commands.cc
+  program/mocks.cc
   program/process_status.cc
   program/program.cc
   program/prompt_pipe.cc

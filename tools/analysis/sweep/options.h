@@ -29,6 +29,14 @@ struct ScriptOptions {
   bool is_strict = false;
 };
 
+// This is the PowerShell file of --mocks.
+struct Mocks {
+  fs::path file;     // The path is as it was typed.
+  std::string text;  // It has been converted to UTF-8.
+  std::vector<std::string> functions = {};
+  std::vector<std::string> modules = {};
+};
+
 struct Options {
   using Milliseconds = std::chrono::milliseconds;
 
@@ -36,6 +44,7 @@ struct Options {
   std::vector<std::string> command;
   std::optional<ScriptOptions> script;
   std::vector<PromptAnswer> answers;
+  std::optional<Mocks> mocks;
 
   // Creates and starts a cluster whose nodes intercept requests. It must end with this process.
   // A virtual cluster starts at the given Unix time.

@@ -17,14 +17,15 @@
 namespace failsim::cli::sweep {
 namespace {
 
-constexpr int kExitOfInconclusiveRun = 3;
-
 bool is_name_of_case(const std::string& text) {
   return text.find(':') != std::string::npos && text.find(' ') == std::string::npos;
 }
 
-int exit_code_of_run(const Trial& trial, const json::object& row) {
+int exit_code_of_run(const Options& options, const Trial& trial, const json::object& row) {
   if (trial.runs.empty()) return kExitOfInconclusiveRun;
+  // After a missing command, the script's own exit code means nothing. --strict has replaced it.
+  if (row.at("check") == kMissingCommandCheck && !(options.script && options.script->is_strict))
+    return kExitOfInconclusiveRun;
   const ProgramEnd& end = trial.runs.back()->program;
   // Linux keeps only the low byte of an exit code.
   if (end.exit.value_or(0) != 0) return *end.exit % 256 == 0 ? kExitFailed : *end.exit;
@@ -76,7 +77,7 @@ SingleRunEnd report_single_run(const Options& options, const std::vector<std::st
       {"request_log", save_request_log(report.folder(), 1, request_log_of(trial.runs)).string()}};
   add_accounts(trial);
   const json::object row = report.finish_single_run(trial);
-  return {row, exit_code_of_run(trial, row)};
+  return {row, exit_code_of_run(options, trial, row)};
 }
 
 // A case is found, and later judged, with the help of two runs without faults.

@@ -1,6 +1,7 @@
 #include "tools/windows/gateway/coverage.h"
 
 #include <algorithm>
+#include <fstream>
 
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
@@ -8,6 +9,7 @@
 
 #include "cluster/base/unicode.h"
 #include "storage/posix_file.h"
+#include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/base/errors.h"
 #include "tools/windows/gateway/accounts.h"
 
@@ -16,6 +18,7 @@ namespace {
 
 constexpr std::size_t kMostRows = 1000;
 constexpr std::size_t kLongestNameBytes = 120;
+constexpr std::size_t kMostMissingBytes = 64 << 10;
 
 std::string kept_text(const std::string& text) {
   return as_one_line(cut_to_bytes(text, kLongestNameBytes));
@@ -54,6 +57,15 @@ void count_all(const cli::ClusterDirectory& directory, const std::vector<Asked>&
 }
 
 }  // namespace
+
+void note_missing_command(const cli::ClusterDirectory& directory, const std::string& call) {
+  const cli::fs::path file = cli::sweep::missing_commands_file(directory);
+  const std::optional<std::string> known = cli::read_file(file);
+  const std::string line = kept_text(call) + "\n";
+  if (!known || known->size() > kMostMissingBytes || known->find(line) != std::string::npos) return;
+  if (!(std::ofstream(file, std::ios::app) << line << std::flush))
+    cli::fail_errno("Recording a missing command failed", "");
+}
 
 void note_asked(const cli::ClusterDirectory& directory, const std::vector<Asked>& asked) {
   if (asked.empty()) return;

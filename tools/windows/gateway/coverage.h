@@ -19,4 +19,8 @@ struct Asked {
 // the cluster runs in strict mode and one of the features is not simulated.
 void note_asked(const cli::ClusterDirectory& directory, const std::vector<Asked>& asked);
 
+// Records a call that has failed because it is not simulated, such as "cmdlet Get-ADUser", if the
+// cluster belongs to a sweep or a single run.
+void note_missing_command(const cli::ClusterDirectory& directory, const std::string& call);
+
 }  // namespace failsim::remote

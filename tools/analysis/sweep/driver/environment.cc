@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "tools/analysis/sweep/driver/time_limit.h"
+#include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/backend/client/nodes.h"
 
@@ -36,6 +37,7 @@ Environment environment_for(const Client& client, const fs::path& folder) {
                              {"FAILSIM_SWEEP", "1"},
                              {"FAILSIM_ADDRESS", ""},
                              {"FAILSIM_CHANNEL", ""}};
+  environment[kMissingVariable] = fs::absolute(missing_commands_file(directory));
   set_computer_name(environment, directory);
   const auto winrm = parse_object(read_own_file(directory.winrm_file()).value_or(""));
   if (!winrm) return environment;

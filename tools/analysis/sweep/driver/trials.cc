@@ -1,11 +1,15 @@
 #include "tools/analysis/sweep/driver/trials.h"
 
 #include <algorithm>
+#include <iterator>
 #include <sstream>
 #include <utility>
 
 #include "cluster/base/units.h"
+#include "node/incident/phrases.h"
 #include "tools/analysis/sweep/driver/interruption.h"
+#include "tools/analysis/sweep/program/missing_commands.h"
+#include "tools/base/files.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -41,6 +45,32 @@ RunPlan prepared_plan(RunPlan plan, const Preparation& preparation) {
   return plan;
 }
 
+// The program may have done anything instead of a call that failed, so only harm can be judged.
+std::optional<Problem> doubt_about_calls(const Run& run, const Preparation* preparation) {
+  const auto doubt = [](const std::string& caller, const std::vector<std::string>& missing) {
+    return Problem{kMissingCommandCheck,
+                   "the " + caller + " called what failsim lacks: " + incident::first_few(missing)};
+  };
+  if (!run.program.missing_commands.empty()) return doubt(run.noun, run.program.missing_commands);
+  if (preparation == nullptr || preparation->missing_commands.empty()) return std::nullopt;
+  return doubt("baseline", preparation->missing_commands);
+}
+
+// A missing command is the likely cause of whatever else is wrong with a baseline.
+void check_baseline_and_calls(const Run& run) {
+  try {
+    check_baseline(run);
+  } catch (Failure& failure) {
+    if (const std::optional<Problem> doubt = doubt_about_calls(run, nullptr)) {
+      failure.error.message =
+          "The result is inconclusive, because " + doubt->text + ". " + failure.error.message;
+      failure.error.next = "Give it stand-ins with --mocks.";
+      failure.exit = kExitOfInconclusiveRun;
+    }
+    throw;
+  }
+}
+
 // Harm is certain, even if the run is otherwise incomplete.
 std::optional<Problem> doubt_about(const Run& run, const Judgement& judgement) {
   if (judgement.outcome == Outcome::kHarm) return std::nullopt;
@@ -66,17 +96,19 @@ void check_case_name(const std::string& typed) {
 Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs) const {
   RunPlan plan{.input = CommandInput::kEndsWhenRead};
   const Run& one = run_once(plan, first, runs);
-  check_baseline(one);
+  check_baseline_and_calls(one);
   if (one.changes.empty() && one.power_actions.empty())
     plan.delay = options_.is_virtual ? kVirtualMonitorDelay : kRealMonitorDelay;
   const Run& two = run_once(plan, second, runs);
-  check_baseline(two);
+  check_baseline_and_calls(two);
   Preparation preparation;
   preparation.baseline = baseline_of(one, two);
   preparation.usual = {std::max(one.program.duration, two.program.duration),
                        std::max(one.program.real_duration, two.program.real_duration)};
   preparation.reads_input = one.program.has_met_end_of_input || two.program.has_met_end_of_input;
   preparation.cases = cases_of(one, two);
+  std::ranges::set_union(one.program.missing_commands, two.program.missing_commands,
+                         std::back_inserter(preparation.missing_commands));
   return preparation;
 }
 
@@ -113,22 +145,29 @@ void Trials::run_and_judge(RunPlan plan, const Preparation* preparation, Runner&
   if (preparation != nullptr) plan = prepared_plan(plan, *preparation);
   const Run& run = run_once(plan, runner, runs);
   trial.judgement = preparation == nullptr ? judge_alone(run) : judge(preparation->baseline, run);
-  trial.doubt = doubt_about(run, trial.judgement);
+  if (trial.judgement.outcome != Outcome::kHarm) trial.doubt = doubt_about_calls(run, preparation);
+  if (!trial.doubt) trial.doubt = doubt_about(run, trial.judgement);
   const bool runs_again =
       interrupts(plan.faults) || (options_.reruns && needs_rerun(trial.judgement));
   if (preparation == nullptr || trial.doubt || !run.end || !runs_again) return;
   plan.faults.clear();
   const Run& again = run_once(plan, runner, runs, &run);
+  // The failure of a second run counts as harm, but a missing command may have caused it.
+  if (trial.judgement.outcome != Outcome::kHarm && !again.program.missing_commands.empty() &&
+      judge_alone(again).outcome != Outcome::kHarm)
+    trial.doubt = doubt_about_calls(again, preparation);
   trial.judgement = judge(preparation->baseline, run, again);
-  trial.doubt = doubt_about(again, trial.judgement);
+  if (!trial.doubt) trial.doubt = doubt_about(again, trial.judgement);
 }
 
 const Run& Trials::run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
                             const Run* previous) const {
   plan.stop = stop_;
   Run& run = runs.emplace_back();
+  replace_file(missing_commands_file(runner.directory()), "");
   previous == nullptr ? runner.run(plan, run) : runner.run_again(plan, *previous, run);
   if (stop_.stop_requested()) throw Interrupted();
+  run.program.missing_commands = read_missing_commands(runner.directory());
   return run;
 }
 

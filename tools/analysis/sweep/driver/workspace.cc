@@ -8,6 +8,7 @@
 #include "cluster/base/unicode.h"
 #include "node/api/interception.h"
 #include "tools/analysis/sweep/program/host_protection.h"
+#include "tools/analysis/sweep/program/mocks.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/script_program.h"
 #include "tools/backend/script_programs.h"
@@ -69,6 +70,7 @@ std::list<Runner> start_runners(const Options& options, std::int64_t start_time_
   // Unlike the progress, these warnings are also printed with --output json.
   for (const std::string& warning : protect_host(options, scratch / "bin"))
     std::cerr << as_lines(warning) << '\n';
+  prepare_powershells(options.mocks, scratch);
 
   // A launch forks, so all launches precede the runners, which may start threads.
   std::list<std::pair<ClusterDirectory, fs::path>> clusters;

@@ -71,6 +71,9 @@ struct ProgramEnd {
   std::vector<std::string> errors;
   std::vector<std::string> warnings;
   std::vector<std::string> not_simulated;  // An example is "cmdlet Get-ADUser".
+  // These calls have failed because failsim lacks them (missing_commands.h). They are known for
+  // any program, however it has ended. The first copy also has those of the second.
+  std::vector<std::string> missing_commands;
   // These nodes have booted, and a script has continued in their start-up tasks.
   std::vector<std::string> continued_on;
 };

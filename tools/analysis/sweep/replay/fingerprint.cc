@@ -54,6 +54,7 @@ std::set<fs::path> input_files(const Options& options) {
                            boost::join(options.checks, " "));
   for (std::string word; words >> word;) files.insert(word);
   if (options.script) files.merge(files_beside_script(options));
+  if (options.mocks) files.insert(options.mocks->file);
   std::erase_if(files, [](const fs::path& file) {
     std::error_code absent;
     return !fs::is_regular_file(file, absent) || ::access(file.c_str(), R_OK) != 0;

@@ -35,6 +35,8 @@ Preparation preparation_in(const json::object& stored) {
   preparation.reads_input = stored.at("reads_input").as_bool();
   preparation.shown = stored.at("shown").as_object();
   preparation.start_time_ns = stored.at("start_time_ns").to_number<std::int64_t>();
+  for (const json::value& call : stored.at("missing_commands").as_array())
+    preparation.missing_commands.push_back(plain(call));
   return preparation;
 }
 
@@ -60,6 +62,8 @@ void save_preparation(const fs::path& report, const Preparation& preparation,
                     {"duration_ms", preparation.usual.on_cluster_clock.count()},
                     {"real_ms", preparation.usual.real.count()},
                     {"reads_input", preparation.reads_input},
+                    {"missing_commands", json::array(preparation.missing_commands.begin(),
+                                                     preparation.missing_commands.end())},
                     {"cases", std::move(cases)},
                     {"shown", preparation.shown},
                     {"start_time_ns", preparation.start_time_ns}});

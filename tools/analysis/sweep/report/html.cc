@@ -64,6 +64,16 @@ std::string detail_list(const std::vector<wording::Detail>& details) {
   return items.empty() ? "" : element("dl", "", items);
 }
 
+std::string note_cards(const std::vector<std::string>& notes) {
+  std::string cards;
+  for (const std::string& note : notes) {
+    cards += note.starts_with(wording::kWarningLabel)
+                 ? card("warning", "warning", note.substr(wording::kWarningLabel.size()), "")
+                 : text_element("p", "aside", note);
+  }
+  return cards;
+}
+
 std::string warning_cards(const json::array& warnings) {
   constexpr std::size_t kWarningsOpen = 3;
   std::string first;

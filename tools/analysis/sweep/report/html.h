@@ -25,6 +25,8 @@ std::string document(std::string_view title, std::string_view markup);
 std::string card(std::string_view style, std::string_view badge, std::string_view heading,
                  std::string_view markup);
 std::string detail_list(const std::vector<wording::Detail>& details);
+// Returns a card for each note that is a warning, and a paragraph for each other note.
+std::string note_cards(const std::vector<std::string>& notes);
 // Returns a card for each of a result's `warnings`.
 std::string warning_cards(const json::array& warnings);
 

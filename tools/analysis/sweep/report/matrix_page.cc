@@ -108,19 +108,14 @@ class MatrixPage {
     if (!output.empty())
       body += "<h2>The end of the baseline's output</h2>" + text_element("pre", "panel", output);
     body += outcome_tiles();
-    for (const std::string& note : wording::notes_of(result_)) {
-      body += note.starts_with(wording::kWarningLabel)
-                  ? card("warning", "warning", note.substr(wording::kWarningLabel.size()), "")
-                  : text_element("p", "aside", note);
-    }
-    return body + warning_cards(result_.at("warnings").as_array());
+    return body + note_cards(wording::notes_of(result_)) +
+           warning_cards(result_.at("warnings").as_array());
   }
 
   std::string finding_card(const Finding& finding, bool is_open) const {
     const json::object& first = *finding.front();
     std::vector<wording::Detail> details = wording::details_of(first);
     std::erase_if(details, [](const wording::Detail& detail) { return detail.label == "why"; });
-    std::ranges::copy(wording::variants_of(finding), std::back_inserter(details));
     std::string others;
     for (auto run = finding.begin() + 1; run != finding.end(); ++run) {
       others += element(

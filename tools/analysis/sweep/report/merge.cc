@@ -21,16 +21,17 @@ namespace {
 constexpr const char* kResultSchema = R"({
   "sweep": 0, "command": "", "shard": 0, "shards": 0, "not_run": 0, "+backend": "processes",
   "+ended": "complete", "+error": "", "+real_ms": 0, "+kinds": [""],
+  "+mocked": [""], "+interpreter": "",
   "baseline": {
     "requests": 0, "duration_ms": 0, "page": "", "changes": [{"name": "", "title": ""}],
-    "+passed": true, "+monitor": false, "+last_lines": [""],
+    "+passed": true, "+monitor": false, "+last_lines": [""], "+missing_commands": [""],
     "+actions": [{"name": "", "title": "", "?origin": ORIGIN}]},
   "+warnings": [{"text": "", "?origin": ORIGIN}],
   "runs": [{
     "case": "", "when": "", "operation": "", "replay": "", "page": "", "verdict": "",
     "problems": [""], "?check": "", "+duration_ms": 0, "?outcome": "", "+at": "change",
     "+title": "", "+blamed": "", "+blamed_title": "", "+prompt": "", "+exact_time": false,
-    "+not_simulated": [""],
+    "+not_simulated": [""], "+missing_commands": [""],
     "+unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
     "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";
@@ -99,7 +100,7 @@ bool has_valid_baseline(const json::object& result) {
 }
 
 bool are_of_one_sweep(const json::object& one, const json::object& other) {
-  for (const char* key : {"command", "shards", "backend", "kinds"}) {
+  for (const char* key : {"command", "shards", "backend", "kinds", "mocked"}) {
     if (one.at(key) != other.at(key)) return false;
   }
   // The order of concurrent requests can differ between shards.

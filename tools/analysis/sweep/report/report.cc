@@ -11,6 +11,7 @@
 #include "node/incident/evidence_json.h"
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/faults/kinds.h"
+#include "tools/analysis/sweep/program/mocks.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/report/merge.h"
 #include "tools/analysis/sweep/report/pages.h"
@@ -36,7 +37,25 @@ std::string write_report_file(const fs::path& file, const std::string& content) 
   return file.string();
 }
 
+// `result` is that of a sweep, or the row of a single run.
+void write_mocks_template(json::object& result, const fs::path& folder) {
+  const std::vector<std::string> missing = texts_at(result, "missing_commands");
+  result["mocks_template"] =
+      missing.empty() ? "" : write_report_file(folder / "mocks.ps1", mocks_template(missing));
+}
+
+void add_environment_fields(const Options& options, json::object& result) {
+  json::array mocked;
+  if (options.mocks) {
+    for (const std::string& name : options.mocks->functions) mocked.emplace_back(name);
+    for (const std::string& name : options.mocks->modules) mocked.emplace_back("module " + name);
+  }
+  result["mocked"] = std::move(mocked);
+  result["interpreter"] = options.script ? "PowerShell 7" : "";
+}
+
 json::object write_result_files(json::object result, const fs::path& folder) {
+  write_mocks_template(result, folder);
   result["report"] = write_report_file(folder / kFirstPage, html::matrix_page(result, folder));
   write_report_file(folder / "junit.xml", junit_of(result));
   write_report_file(folder / "sweep.json", json::serialize(result) + "\n");
@@ -93,9 +112,14 @@ const char* fault_position(const Request& request) {
 // A script that meets errors without any fault may not have tried what it does on Windows.
 std::vector<Problem> emulation_warnings(const ProgramEnd& end) {
   std::vector<Problem> warnings;
-  if (!end.not_simulated.empty()) {
+  std::vector<std::string> ignored = end.not_simulated;
+  // The missing commands have a sentence of their own.
+  std::erase_if(ignored, [&end](const std::string& what) {
+    return std::ranges::count(end.missing_commands, what) != 0;
+  });
+  if (!ignored.empty()) {
     warnings.push_back({"not simulated", "the script uses what failsim does not simulate: " +
-                                             incident::first_few(end.not_simulated)});
+                                             incident::first_few(ignored)});
   }
   if (end.exit == 0 && !end.errors.empty()) {
     warnings.push_back(
@@ -144,17 +168,21 @@ void add_program_fields(const Trial& trial, json::object& row) {
   bool is_exact = !ends.empty();
   std::string prompt;
   std::set<std::string> not_simulated;
+  std::set<std::string> missing;
   for (const ProgramEnd* end : ends) {
     is_exact = is_exact && end->is_time_exact;
     if (prompt.empty()) prompt = end->prompt;
     not_simulated.insert(end->not_simulated.begin(), end->not_simulated.end());
+    missing.insert(end->missing_commands.begin(), end->missing_commands.end());
   }
+  not_simulated.insert(missing.begin(), missing.end());
   const json::object first = ends.empty() ? ending_json({}) : ending_json(*ends.front());
   row.insert(first.begin(), first.end());
   row["second_run"] = ends.size() > 1 ? json::value(ending_json(*ends.back())) : json::value();
   row["prompt"] = as_one_line(prompt);
   row["healed_faults"] = std::move(healed);
   row["not_simulated"] = json::array(not_simulated.begin(), not_simulated.end());
+  row["missing_commands"] = json::array(missing.begin(), missing.end());
   row["real_ms"] = real.count();
   row["overhead_ms"] = (std::max(trial.elapsed, real) - real).count();
   row["exact_time"] = is_exact;
@@ -204,6 +232,8 @@ json::object Report::baseline_json(const Run& run) const {
           {"passed", false},
           {"monitor", false},
           {"last_lines", json::array()},
+          {"missing_commands",
+           json::array(run.program.missing_commands.begin(), run.program.missing_commands.end())},
           {"warnings", problems_json(emulation_warnings(run.program))}};
 }
 
@@ -305,6 +335,7 @@ json::object Report::finish(std::uint64_t not_run, Ending ending, const std::str
       {"warnings", baseline_.at("warnings")},
       {"not_run", not_run},
       {"runs", std::move(runs)}};
+  add_environment_fields(options_, result);
   add_totals(result);
   return write_result_files(std::move(result), folder_);
 }
@@ -325,6 +356,8 @@ json::object Report::finish_without_baseline(const std::vector<const Run*>& runs
 json::object Report::finish_single_run(const Trial& trial) {
   json::object row = row_of(trial);
   row["command"] = reported_command(options_);
+  add_environment_fields(options_, row);
+  write_mocks_template(row, folder_);
   row["warnings"] = problems_json(single_run_warnings(trial));
   row["output_file"] = write_output("output", trial.runs);
   write_evidence(incident::kEvidenceFile, trial, row);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -21,6 +22,17 @@ std::size_t runs_with(const json::object& result, std::string_view key, std::str
       }));
 }
 
+// Returns a larger number for a worse kind of harm. The checks that are not listed come last.
+std::ptrdiff_t severity_of(const json::value& check) {
+  constexpr std::array<std::string_view, 9> kWorstFirst = {
+      "quorum",           "volume", "stopped with VMs", "restarted", "outage",
+      "patched with VMs", "off",    "repair",           "majority"};
+  const std::string name = plain(check);
+  return kWorstFirst.end() - std::ranges::find_if(kWorstFirst, [&name](std::string_view one) {
+           return name == one || name == "rerun " + std::string(one);
+         });
+}
+
 json::object finding_json(const Finding& finding) {
   const json::object& first = *finding.front();
   json::array cases;
@@ -32,21 +44,26 @@ json::object finding_json(const Finding& finding) {
 
 }  // namespace
 
+std::vector<std::string> texts_at(const json::object& object, std::string_view key) {
+  std::vector<std::string> texts;
+  for (const json::value& text : object.at(key).as_array()) texts.emplace_back(text.as_string());
+  return texts;
+}
+
 Ending ending_of(const json::object& result) {
   return static_cast<Ending>(std::ranges::find(kEndingNames, text_at(result, "ended")) -
                              kEndingNames.begin());
 }
 
 std::string finding_key(const json::object& run) {
-  json::array key = {run.at("verdict"), run.at("outcome")};
+  json::array key = {run.at("verdict"), run.at("outcome"), run.at("check")};
   const std::string request = text_at(run, "blamed");
   if (const json::value& origin = run.at("origin"); !origin.is_null()) {
     key.insert(key.end(), {origin.at("script"), origin.at("line")});
   } else if (!request.empty()) {
-    key.insert(key.end(), {run.at("check"), request.substr(0, request.find_first_of("/@"))});
-  } else {
-    key.push_back(run.at("check"));
-    if (run.at("verdict") == "fail") key.push_back(run.at("operation"));
+    key.emplace_back(request.substr(0, request.find_first_of("/@")));
+  } else if (run.at("verdict") == "fail") {
+    key.push_back(run.at("operation"));
   }
   return json::serialize(key);
 }
@@ -63,7 +80,7 @@ std::vector<Finding> findings_of(const json::object& result) {
   std::ranges::stable_sort(findings, std::greater(), [](const Finding& finding) {
     const json::object& run = *finding.front();
     return std::tuple(run.at("verdict") == "fail", run.at("outcome") == "harm",
-                      !run.at("outcome").is_null(), finding.size());
+                      !run.at("outcome").is_null(), severity_of(run.at("check")), finding.size());
   });
   return findings;
 }
@@ -75,8 +92,17 @@ void add_totals(json::object& result) {
   json::array findings;
   for (const Finding& finding : findings_of(result)) findings.push_back(finding_json(finding));
   std::uint64_t simulated = 0;
-  for (const json::value& run : result.at("runs").as_array())
+  std::set<std::string> missing;
+  const auto add_missing = [&missing](const json::value& run) {
+    for (const std::string& call : texts_at(run.as_object(), "missing_commands"))
+      missing.insert(call);
+  };
+  add_missing(result.at("baseline"));
+  for (const json::value& run : result.at("runs").as_array()) {
     simulated += number_at(run, "duration_ms");
+    add_missing(run);
+  }
+  result["missing_commands"] = json::array(missing.begin(), missing.end());
   result["passed"] = runs_with(result, "verdict", "pass");
   result["failed"] = runs_with(result, "verdict", "fail");
   result["inconclusive"] = runs_with(result, "verdict", "inconclusive");

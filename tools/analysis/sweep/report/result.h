@@ -29,14 +29,14 @@ inline constexpr std::array<std::string_view, 6> kEndingNames = {
     "complete", "budget", "fail-fast", "interrupted", "error", "baseline-failed"};
 Ending ending_of(const json::object& result);
 
-// Runs form a finding if they have the same outcome because of the same line of the script. If the
-// line is unknown, the same check must have failed because of the same operation.
+// Runs form a finding if they have the same outcome, and the same check has failed because of the
+// same line of the script. If the line is unknown, the operation must be the same.
 using Finding = std::vector<const json::object*>;
 std::string finding_key(const json::object& run);
 // Groups the runs that did not pass. The most serious finding comes first.
 std::vector<Finding> findings_of(const json::object& result);
 
-// Adds the fields that follow from the runs: the counts and the findings.
+// Adds the fields that follow from the runs: the counts, the findings and the missing commands.
 void add_totals(json::object& result);
 
 // Returns a sentence for each reason why the result is no all-clear, even if every run passed.
@@ -44,7 +44,8 @@ std::vector<std::string> gaps_of(const json::object& result);
 // Returns 1 if a run failed, 0 if every run passed and there is no gap, and otherwise 3.
 int exit_code_of(const json::object& result);
 
-// These two throw if the field is missing or has another type.
+// These throw if the field is missing or has another type.
+std::vector<std::string> texts_at(const json::object& object, std::string_view key);
 inline std::string text_at(const json::value& object, std::string_view key) {
   return std::string(object.at(key).as_string());
 }

@@ -146,14 +146,13 @@ std::string outcome_card(const json::object& row) {
                                                        detail_list(more))));
 }
 
-// Only the row of a single run has warnings.
+// Only the row of a single run has warnings and notes.
 std::string run_warning_cards(const json::object& row) {
+  if (!row.contains("warnings")) return "";
   std::string cards;
-  if (const json::value* const warnings = row.if_contains("warnings")) {
-    for (const json::value& warning : warnings->as_array())
-      cards += card("warning", "warning", text_at(warning, "text"), "");
-  }
-  return cards;
+  for (const json::value& warning : row.at("warnings").as_array())
+    cards += card("warning", "warning", text_at(warning, "text"), "");
+  return cards + note_cards(wording::environment_notes(row));
 }
 
 }  // namespace

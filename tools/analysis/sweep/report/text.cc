@@ -47,7 +47,6 @@ void add_finding_lines(const Finding& finding, SummaryLines& lines) {
   lines.push_back(as_one_line(wording::headline(first)));
   add_detail_lines(wording::details_of(first), lines);
   add_other_problems(first, 1, lines);
-  add_detail_lines(wording::variants_of(finding), lines);
   if (!first.at("outcome").is_null()) {
     lines.push_back(indented_line("outcome: " + std::string(wording::look_of(first).words) +
                                   " in " + incident::counted(finding.size(), "run")));
@@ -116,7 +115,11 @@ std::vector<std::string> summary_lines(const json::object& result) {
   SummaryLines lines;
   add_baseline_lines(result, lines);
   // The sweep itself reports a failed baseline as its error.
-  if (ending_of(result) == Ending::kBaselineFailed && result.contains("shard")) return lines;
+  if (ending_of(result) == Ending::kBaselineFailed && result.contains("shard")) {
+    for (const std::string& note : wording::environment_notes(result))
+      lines.push_back(as_one_line(note));
+    return lines;
+  }
   add_count_lines(result, lines);
   const std::vector<Finding> findings = findings_of(result);
   for (std::size_t i = 0; i < std::min(findings.size(), kFindingsShown); ++i)
@@ -144,6 +147,8 @@ std::vector<std::string> outcome_lines(const json::object& run) {
     lines.back() += " (and " + std::to_string(left.size() - kProblemsShown) + " more)";
   for (const json::value& warning : run.at("warnings").as_array())
     lines.push_back(warning_line(text_at(warning, "text")));
+  for (const std::string& note : wording::environment_notes(run))
+    lines.push_back(as_one_line(note));
   return lines;
 }
 

@@ -4,6 +4,8 @@
 #include <map>
 #include <set>
 
+#include <boost/algorithm/string/join.hpp>
+
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/judge/judgement.h"
@@ -114,17 +116,6 @@ std::vector<Detail> details_of(const json::object& run) {
   return details;
 }
 
-std::vector<Detail> variants_of(const Finding& finding) {
-  std::vector<Detail> variants;
-  std::set<std::string> checks = {plain(finding.front()->at("check"))};
-  for (const json::object* run : finding) {
-    if (!checks.insert(plain(run->at("check"))).second) continue;
-    variants.push_back(
-        {"or", brief_problem(run->at("problems").at(0)) + " (" + text_at(*run, "case") + ")"});
-  }
-  return variants;
-}
-
 std::string baseline_sentence(const json::object& result) {
   const json::value& baseline = result.at("baseline");
   const bool has_passed = baseline.at("passed").as_bool();
@@ -156,6 +147,24 @@ std::string not_run_sentence(const json::object& result) {
   return cases + (left == 1 ? " was" : " were") + " not run.";
 }
 
+std::vector<std::string> environment_notes(const json::object& result) {
+  std::vector<std::string> notes;
+  if (const auto missing = texts_at(result, "missing_commands"); !missing.empty()) {
+    notes.push_back(std::string(kWarningLabel) + "failsim lacks the " +
+                    boost::join(missing, ", the ") + ".");
+    notes.push_back("To write stand-ins, copy " + text_at(result, "mocks_template") +
+                    (result.at("mocked").as_array().empty()
+                         ? ", fill it in, and add --mocks FILE to the command."
+                         : " into your mocks file, and fill it in."));
+  }
+  if (const auto mocked = texts_at(result, "mocked"); !mocked.empty())
+    notes.push_back("These were mocked: " + boost::join(mocked, ", ") + ".");
+  if (result.at("interpreter") != "")
+    notes.push_back(text_at(result, "interpreter") +
+                    " ran the script, not Windows PowerShell 5.1.");
+  return notes;
+}
+
 std::vector<std::string> notes_of(const json::object& result) {
   std::map<const Caution*, Tally> cautions;
   Tally unfinished;
@@ -166,8 +175,10 @@ std::vector<std::string> notes_of(const json::object& result) {
   for (const json::value& run : runs) {
     if (!run.at("outcome").is_null() && !run.at("exact_time").as_bool()) ++inexact;
     std::string missing;
-    for (const json::value& what : run.at("not_simulated").as_array())
-      missing += (missing.empty() ? "" : ", ") + plain(what);
+    for (const json::value& what : run.at("not_simulated").as_array()) {
+      if (std::ranges::count(run.at("missing_commands").as_array(), what) == 0)
+        missing += (missing.empty() ? "" : ", ") + plain(what);
+    }
     if (!missing.empty()) not_simulated.add(missing, missing + " in " + text_at(run, "case") + ".");
     if (run.at("verdict") != "pass") continue;
     const json::array& left = run.at("unfinished").as_array();
@@ -193,6 +204,7 @@ std::vector<std::string> notes_of(const json::object& result) {
   for (std::string& warning : notes) warning.insert(0, kWarningLabel);
   unfinished.describe(" passed, but left work for the operator", notes);
   prompts.describe(" stopped at a prompt that no --answer matches", notes);
+  for (const std::string& note : environment_notes(result)) notes.push_back(note);
   if (result.at("backend") != "virtual" || runs.empty()) return notes;
   if (inexact != 0) {
     notes.push_back("In " + counted(inexact, "run") +

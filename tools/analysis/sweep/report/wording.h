@@ -52,14 +52,15 @@ struct Detail {
 std::vector<Detail> origin_details(const std::string& label, const json::value& origin);
 // Returns the run's fault, the responsible line, and the commands that repeat and explain the run.
 std::vector<Detail> details_of(const json::object& run);
-// Returns an example of each check that failed in the finding, except for that of its first run.
-std::vector<Detail> variants_of(const Finding& finding);
 
 std::string baseline_sentence(const json::object& result);
 // Returns "54 runs: 51 passed, 3 failed."
 std::string runs_sentence(const json::object& result);
 // Returns an empty text if no case was left out.
 std::string not_run_sentence(const json::object& result);
+// Returns sentences about the missing commands, the mocks and the interpreter. `result` may also be
+// the row of a single run. The serious ones begin with kWarningLabel.
+std::vector<std::string> environment_notes(const json::object& result);
 // Returns sentences about the runs that passed but need an operator, and about virtual time.
 // The serious ones begin with kWarningLabel.
 std::vector<std::string> notes_of(const json::object& result);

@@ -25,6 +25,7 @@ constexpr std::chrono::milliseconds kBetweenLooks{100};
 constexpr timeval kLongestSend{30, 0};
 constexpr std::size_t kLongestLineBytes = std::size_t{2} << 20;
 constexpr std::size_t kMostAsked = 500;
+constexpr const char* kMissingCommandTarget = "missing-command";
 constexpr int kEndedBySignal = 128;  // Bubblewrap adds the number of the signal.
 
 [[noreturn]] void give_up(const std::string& why) {
@@ -65,7 +66,9 @@ json::object answer_request(const cli::ClusterDirectory& directory, const Accoun
     const json::object arguments =
         cli::parse_object(cli::text_in(request, "body")).value_or(json::object());
     notice_boots_before(arguments);
-    if (target == kShutdownTarget) {
+    if (target == kMissingCommandTarget) {
+      note_missing_command(directory, cli::text_in(arguments, "call"));
+    } else if (target == kShutdownTarget) {
       body = request_shutdown(access, arguments);
     } else if (target == kStartTaskTarget) {
       body = request_task_start(access, arguments);

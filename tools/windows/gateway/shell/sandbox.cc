@@ -18,6 +18,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "node/base/system_calls.h"
+#include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
@@ -78,6 +79,20 @@ Words environment_words(std::uint64_t memory_limit) {
   heap << "0x" << std::hex << std::max(memory_limit / 4, kSmallestHeapBytes);
   Words words = {"--setenv", "DOTNET_GCHeapHardLimit", heap.str()};
   for (const auto& [variable, value] : kVariables) append(words, {"--setenv", variable, value});
+  return words;
+}
+
+// A gateway that a sweep has started passes on its modules and the user's mocks. PowerShell puts
+// its own modules right after the shared folder.
+Words sweep_words() {
+  const std::optional<fs::path> overrides = cli::shared_folder("sweep");
+  if (std::getenv(cli::sweep::kMissingVariable) == nullptr || !overrides) return {};
+  Words words = {"--ro-bind", *overrides, "/sweep", "--setenv", cli::sweep::kMissingVariable,
+                 "channel"};
+  append(words, {"--setenv", "PSModulePath",
+                 "/mocks:/sweep:/usr/local/share/powershell/Modules:/failsim"});
+  if (const char* const mocks = std::getenv(cli::sweep::kMocksVariable))
+    append(words, {"--ro-bind", mocks, "/mocks", "--setenv", cli::sweep::kMocksVariable, "/mocks"});
   return words;
 }
 
@@ -217,8 +232,8 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
   append(words, {"--cap-drop", "ALL", "--uid", "1000", "--gid", "1000"});
   append(words, {"--info-fd", std::to_string(kInformationDescriptor)});
   append(words, {"--ro-bind", modules.value(), "/failsim", "--ro-bind", library, kPreloaded});
-  for (const Words& more :
-       {system_mounts(), powershell_mounts(powershell.value()), environment_words(memory_limit)}) {
+  for (const Words& more : {system_mounts(), powershell_mounts(powershell.value()),
+                            environment_words(memory_limit), sweep_words()}) {
     append(words, more);
   }
   return sandbox;

@@ -15,6 +15,7 @@ namespace {
 constexpr std::string_view kDmtfClasses = "http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/";
 
 [[noreturn]] void miss(const Access& access, const Asked& asked, const Fault::Kind& kind) {
+  note_missing_command(access.directory(), asked.kind + " " + asked.name);
   note_asked(access.directory(), {asked});
   throw Fault{kind, "failsim does not simulate the " + asked.kind + " " +
                         std::string(cut_to_bytes(asked.name, 200)) + "."};

@@ -83,7 +83,7 @@ function Invoke-Wql([object] $Node, [string] $Namespace, [string] $Query) {
         $class, $filter = [regex]::Match($Query, '(?is)\bFROM\s+(\w+)(.*)').Groups[1, 2].Value
         $unsimulated = (Import-PowerShellDataFile "$PSScriptRoot/../lib/missing.psd1").Properties["Failsim.Wmi.$class"]
         if ($name -in $unsimulated -and $filter -notmatch "\b$name\b") { continue }
-        Add-Asked property "$class.$name" -Missing
+        Add-MissingCall property "$class.$name"
         throw (New-Refusal InvalidQuery InvalidArgument "The class has no property '$name'.")
     }
     foreach ($row in $result.instances) { New-Instance $Node $Namespace $row $row.properties $result.types[$row.class] }

@@ -128,8 +128,12 @@ function Invoke-Builtin([string] $Text, [string] $Stdin) {
     $null = $Text -match '(?s)^[\s@]*(echo(?=\.)|"[^"]*"|\S*)(.*)'
     $word, $rest = $Matches[1], $Matches[2]
     $name = $word.Trim('"') -replace '^.*\\|\.(exe|com)$'
+    if ($mock = Find-Mock $word) {
+        $global:LASTEXITCODE, $words = 0, @(Split-Argument $rest)
+        return @{ stdout = & $mock @words | Out-String; stderr = ''; exit = $global:LASTEXITCODE }
+    }
     if (-not $Builtins.ContainsKey($name)) {
-        Add-Asked cmdlet $name -Missing
+        Add-MissingCall cmdlet $name
         $message = "'$word' is not recognized as an internal or external command,`r`n" +
             "operable program or batch file.`r`n"
         return @{ stdout = ''; stderr = $message; exit = 1 }
@@ -190,7 +194,8 @@ function Invoke-CommandLine([string] $Line, [string] $Stdin) {
 function Find-Program([string] $Name) {
     $file = @($Programs -like "$([WildcardPattern]::Escape($Name -replace '^.*\\|\.(exe|com)$')).???")
     if ($file) { return "$env:SystemRoot\System32\$file" }
-    Add-Asked cmdlet $Name -Missing
+    if (Find-Mock $Name) { return $Name }
+    Add-MissingCall cmdlet ($Name -replace '^.*[\\/](?=.)')
     throw [ComponentModel.Win32Exception]::new(2, "The program '$Name' does not exist.")
 }
 

@@ -21,7 +21,7 @@ $session = Open-Session
 $practice = @(
     @{ script = 'Get-ClusterNode; Get-Cluster | Format-List; Write-Host warm' }
     @{ script = 'Get-VMHost; Get-ClusterNode | Where-Object State | Select-Object Name -First 4 | ConvertTo-Json' }
-    @{ script = 'Get-VMSwitch (New-Guid); Get-Nothing'; errors = 'clixml' }
+    @{ script = 'Get-VMSwitch (New-Guid); Get-Command Get-Nothing'; errors = 'clixml' }
     @{ script = 'Get-ClusterGroup "Cluster Group" | Get-ClusterResource; Get-VMHost | ConvertTo-Json' }
     @{ cmd = 'echo warm > nul' })
 foreach ($job in $practice) {

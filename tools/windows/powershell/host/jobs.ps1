@@ -85,19 +85,6 @@ function Restore-Environment([Collections.IDictionary] $Before) {
     }
 }
 
-# A parameter that one of our cmdlets lacks is refused before the cmdlet runs: only the error tells of it.
-function Add-UnknownParameter([runspace] $Runspace) {
-    foreach ($record in $Runspace.SessionStateProxy.GetVariable('Error')) {
-        if ($record -isnot [Management.Automation.ErrorRecord] -or
-            $record.FullyQualifiedErrorId -notlike 'NamedParameterNotFound,*') { continue }
-        $command = $record.InvocationInfo.MyCommand
-        if ($command -and
-            $command.ModuleName -in 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim', 'windows') {
-            Add-Asked parameter "$($command.Name) -$($record.Exception.ParameterName)" -Missing
-        }
-    }
-}
-
 # Runs the pipeline to its end, with $Tick now and then. Gives the exit code.
 function Invoke-Pipeline([hashtable] $Session, [hashtable] $Job, [IO.TextReader] $Reader, [scriptblock] $Tick) {
     $outcome = @{ HasFailed = $false }
@@ -176,9 +163,10 @@ function Invoke-Job([hashtable] $Session, [hashtable] $Job, [IO.Stream] $Stdin, 
                 'ConvertTo-Json:WarningAction' = 'SilentlyContinue'; 'Format-Table:AutoSize' = $true
                 'Start-Job:InitializationScript' = $MountDrives
             })
+        if ($env:FAILSIM_MOCKS) { $null = Invoke-InRunspace $Session.Runspace 'windows\Import-Mock' }
         $code = Invoke-Pipeline $Session $Job $reader { & $Meanwhile; Send-Output $console $progress $Send }
         (Invoke-InRunspace $Session.Runspace 'windows\Complete-DiskFile') -and -not $code ? 1 : $code
-        Add-UnknownParameter $Session.Runspace
+        Add-MissingFromError $variables.GetVariable('Error')
     }
     finally {
         [AppDomain]::CurrentDomain.SetData('Failsim.Stdin', $outerStdin)

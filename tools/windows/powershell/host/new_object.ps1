@@ -30,8 +30,9 @@ Add-CommandHook -Commands New-Object {
             return New-FileObject $PSBoundParameters
         }
         if (-not $ComObject) { return Microsoft.PowerShell.Utility\New-Object @PSBoundParameters }
+        if ($mock = Find-Mock $ComObject) { return & $mock }
         if ($ComObject -eq 'Schedule.Service') { return New-TaskService }
-        Add-Asked class $ComObject -Missing
+        Add-MissingCall class $ComObject
         $PSCmdlet.ThrowTerminatingError([Management.Automation.ErrorRecord]::new(
                 [NotSupportedException] "The COM class '$ComObject' is not simulated.", 'NoCOMClassIdentified',
                 'ResourceUnavailable', $ComObject))

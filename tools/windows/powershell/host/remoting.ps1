@@ -2,3 +2,4 @@
 if (-not $env:FAILSIM_DRIVE) { & "$PSScriptRoot/process.ps1" }  # Each runspace of a pool runs this file.
 Import-Module "$PSScriptRoot/../FailoverClusters", "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/../ClusterAwareUpdating",
     "$PSScriptRoot/windows.psm1" -Global
+windows\Import-Mock

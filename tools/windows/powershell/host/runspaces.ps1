@@ -11,7 +11,7 @@ function Initialize-Runspace([powershell] $Shell, [switch] $IsStarting) {
         $runspace.InitialSessionState.LanguageMode -ne 'FullLanguage' -or
         $runspace.SessionStateProxy.InvokeCommand.PreCommandLookupAction) { return }
     $imports = "$PSScriptRoot/../Hyper-V", "$PSScriptRoot/windows.psm1"
-    $null = Invoke-InRunspace $runspace 'Import-Module $args -ErrorAction Stop' $imports
+    $null = Invoke-InRunspace $runspace 'Import-Module $args -ErrorAction Stop; windows\Import-Mock' $imports
 }
 
 # Invoke is left as it is, because a script method would wrap its exceptions once more.

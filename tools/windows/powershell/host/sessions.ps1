@@ -69,6 +69,7 @@ function Open-Session {
     $runspace = [runspacefactory]::CreateRunspace($jobHost, [initialsessionstate]::CreateDefault2())
     $runspace.Open()
     $null = Invoke-InRunspace $runspace -Arguments $Modules {
+        $ExecutionContext.InvokeCommand.CommandNotFoundAction = { }  # See lib/core.psm1. windows.psm1 replaces it.
         Import-Module $args -ErrorAction Stop
         $ErrorView = 'NormalView'  # with CategoryInfo and FullyQualifiedErrorId, which programs search for
         $ProgressPreference = 'SilentlyContinue'

@@ -3,6 +3,7 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Utility"  # See lib/core.psm1.
+Import-Module "$PSHOME/Modules/Microsoft.PowerShell.Management"  # That of a sweep would load the mocks here.
 & "$PSScriptRoot/process.ps1"
 [AppDomain]::CurrentDomain.SetData('Failsim.Asked',
     [Collections.Concurrent.ConcurrentDictionary[string, bool]]::new([StringComparer]::OrdinalIgnoreCase))

@@ -11,6 +11,7 @@ function Initialize-SweepRun([int] $Copy) {
 
 # Returns the value of --answer for a prompt. Without one, the script is stopped.
 function Request-Answer([string] $Prompt) {
+    Add-MissingFromError $global:Error
     $line = ($Prompt -replace '\s+', ' ').Trim(': '.ToCharArray())
     (Request-Reply @{ prompt = $line.Substring([math]::Max(0, $line.Length - 2000)) }).answer
 }
@@ -22,6 +23,7 @@ function Exit-Script([int] $Code) {
         $Host.SetShouldExit($Code)
         throw [Management.Automation.PipelineStoppedException]::new()
     }
+    Add-MissingFromError $global:Error
     Request-Reply @{ exit = $Code; is_abrupt = $true }
 }
 

@@ -8,7 +8,7 @@ function Split-Option([string] $Tool, [string] $Text, [string[]] $Flags, [string
         if ($words[$index] -notmatch '(?s)^[-/](\w+[-+]?)(?::(.*))?\z') { $found.Operands += $words[$index]; continue }
         $name, $value = $Matches[1], $Matches[2]
         if ($name -notin $Flags + $Valued) {
-            Add-Asked parameter "$Tool /$name" -Missing
+            Add-MissingCall parameter "$Tool /$name"
             throw [FormatException] "The option /$name of $Tool is not simulated."
         }
         $found.Options[$name] = $value ?? ($name -in $Valued -and ++$index -lt $words.Count ? $words[$index] : $true)
@@ -149,7 +149,7 @@ $Builtins.net = {
     param([string] $arguments)
     $verb, $name = (Split-Option net $arguments 'y').Operands
     if ($verb -notin 'start', 'stop' -or $name -isnot [string] -or $name -match '[*?]') {
-        Add-Asked parameter "net $verb" -Missing
+        Add-MissingCall parameter "net $verb"
         throw [FormatException] 'net can only start or stop one service.'
     }
     try {

@@ -3,7 +3,7 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
-foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
+foreach ($part in '../lib/asked', '../lib/mocks', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
     'registry', 'own_keys', 'policy', 'tools', 'hooks', 'copying', 'archives', 'reg', 'disk_files', 'vm_files',
     'drives', 'task_store', 'tasks', 'scheduled_jobs', 'powercfg', 'new_object', 'runspaces', 'sweep') {
     . "$PSScriptRoot/$part.ps1"
@@ -61,6 +61,10 @@ Add-CommandHook {
 # A program may be called by its full path.
 Add-CommandHook -Commands .exe {
     param([Management.Automation.CommandLookupEventArgs] $lookup)
+    if ($mock = Find-Mock $lookup.CommandName) {
+        $lookup.Command, $lookup.StopSearch = $mock, $true
+        return
+    }
     if (($file = $lookup.CommandName -replace '^.*[\\/]') -notin $Programs) { return }
     $LookedUp.Program, $lookup.Command, $lookup.StopSearch =
         $file, $ExecutionContext.InvokeCommand.GetCommand($file, 'Alias'), $true
@@ -178,9 +182,7 @@ $ExecutionContext.InvokeCommand.CommandNotFoundAction = {
             return
         }
     }
-    if ($null -eq $Asked) { return }
-    $null = $Asked.TryRemove("cmdlet get-$commandName", [ref] $null)  # PowerShell has tried that first
-    if ($commandName -notmatch '[\\/]') { Add-Asked cmdlet $commandName -Missing }
+    Resolve-MissingCommand $lookup
 }
 
 Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-HostUptime, Get-SpecialFolder,
@@ -189,4 +191,4 @@ Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument,
     Test-RegistryKey, New-JobTrigger, New-ScheduledJobOption, Get-ScheduledJob, *Register-ScheduledJob,
     Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive,
-    Expand-Archive, Initialize-SweepRun, Request-Answer, Exit-Script, ConvertFrom-StartupTask
+    Expand-Archive, Initialize-SweepRun, Request-Answer, Exit-Script, ConvertFrom-StartupTask, Import-Mock

@@ -45,7 +45,7 @@ function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Re
     Add-Asked cmdlet $command.Name
     if ($Refusal.Data['Id'] -eq 'NotSimulated') {
         $kind, $name = $Refusal.Data['Lack'] ?? ('cmdlet', $command.Name)
-        Add-Asked $kind $name -Missing
+        Add-MissingCall $kind $name
     }
     $word = $command.Name.Replace('-', '')
     $type, $class = switch ($command.ModuleName) {

@@ -4,6 +4,7 @@
 @{
     ModuleVersion     = '7.0.0.0'
     NestedModules     = 'Microsoft.PowerShell.Commands.Management.dll'
+    ScriptsToProcess  = 'run.ps1'
     FunctionsToExport = @()
     AliasesToExport   = @('gcb', 'gtz', 'scb')
     CmdletsToExport   = @(

@@ -1,0 +1,129 @@
+#include "tools/analysis/sweep/program/mocks.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cstdlib>
+#include <set>
+
+#include <unistd.h>
+
+#include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
+#include "tools/analysis/sweep/program/missing_commands.h"
+#include "tools/analysis/sweep/program/program.h"
+#include "tools/backend/birth.h"
+#include "tools/backend/script_programs.h"
+#include "tools/base/errors.h"
+#include "tools/base/files.h"
+#include "tools/base/json.h"
+
+namespace failsim::cli::sweep {
+namespace {
+
+constexpr std::chrono::minutes kMocksCheckLimit{1};
+
+constexpr const char* kMocksTemplateHead =
+    R"(# These are mocks for what the run called and failsim lacks. Load them with --mocks FILE.
+#
+# Replace each line Complete-ThisMock by what the command should do and return, or delete the
+# function. An empty function accepts any arguments, and does nothing. failsim trusts your mocks,
+# so a command that changes the cluster, such as a restart, must call a cmdlet that does the same.
+)";
+
+// Only such a name can be written into PowerShell code, and be the name of a folder.
+bool is_plain_command_name(const std::string& name) {
+  return !name.empty() && std::isalnum(static_cast<unsigned char>(name.front())) != 0 &&
+         std::ranges::all_of(name, [](unsigned char character) {
+           return std::isalnum(character) != 0 || character == '_' || character == '.' ||
+                  character == '-';
+         });
+}
+
+std::string mock_for(const std::string& call) {
+  const std::string kind = call.substr(0, call.find(' '));
+  const std::string name = call.substr(call.find(' ') + 1);
+  // The name of a COM class has a dot, and that of a WMI class has none.
+  const bool is_function = kind == "cmdlet" || (kind == "class" && name.find('.') != name.npos);
+  if (is_plain_command_name(name) && is_function)
+    return "function " + name + " {\n    Complete-ThisMock\n}\n";
+  if (is_plain_command_name(name) && kind == "module") {
+    return "# Enable the next line to let the script import this module. Its commands need mocks, "
+           "too.\n# $MockedModules += '" +
+           name + "'\n";
+  }
+  return "# failsim lacks the " + as_one_line(call) + ". Mock the command that uses it.\n";
+}
+
+// Other PowerShells load FailsimRun only when they look for a command (overrides/FailsimTrigger).
+// That is too late for a script that fails at its #Requires line.
+void wrap_powershell(const fs::path& folder) {
+  const std::optional<fs::path> powershell = find_program("pwsh");
+  const std::optional<fs::path> overrides = shared_folder("sweep");
+  if (!powershell || !overrides) return;
+  make_directories(folder);
+  replace_file(folder / "pwsh", "#!/bin/sh\nexec " +
+                                    shell_word(fs::absolute(*powershell).string()) +
+                                    " -ConfigurationFile " +
+                                    shell_word((*overrides / "run.pssc").string()) + " \"$@\"\n");
+  fs::permissions(folder / "pwsh", fs::perms::owner_all);
+  ::setenv("PATH", in_front_of("PATH", folder, ':').c_str(), 1);
+}
+
+}  // namespace
+
+Mocks read_mocks(const fs::path& file) {
+  const std::string name = "The mocks file \"" + as_one_line(file.string()) + "\"";
+  std::error_code absent;
+  if (!fs::exists(file, absent)) fail_usage(name + " does not exist.", "");
+  if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
+    fail_usage(name + " is not a readable file.", "");
+  put_script_programs_on_path();
+  const Result<PowerShell> powershell = cli::find_powershell();
+  if (!powershell) fail(powershell.error());
+  const Result<fs::path> modules = powershell_modules();
+  if (!modules) fail(modules.error());
+  const ProgramEnd end =
+      run_program({powershell.value().folder / "pwsh", "-NoProfile", "-NonInteractive", "-File",
+                   modules.value() / "FailsimRun/read_mocks.ps1", fs::absolute(file)},
+                  {}, kMocksCheckLimit);
+  const std::optional<json::object> read = parse_object(end.output);
+  if (end.exit != 0 || !read)
+    fail(Code::kInvalidData, name + " could not be read: PowerShell " + ending_text(end), "");
+  if (read->contains("error")) fail_usage(name + " " + as_one_line(text_in(*read, "error")), "");
+  Mocks mocks{.file = file, .text = text_in(*read, "text")};
+  for (const json::value& one : array_in(*read, "functions")) mocks.functions.push_back(plain(one));
+  for (const json::value& one : array_in(*read, "modules")) {
+    if (!is_plain_command_name(mocks.modules.emplace_back(plain(one))))
+      fail_usage(name + " lists \"" + shortened(plain(one)) + "\", which is no module's name.", "");
+  }
+  return mocks;
+}
+
+void prepare_powershells(const std::optional<Mocks>& mocks, const fs::path& scratch) {
+  wrap_powershell(scratch / "wrapper");
+  // A command gets the file of its own cluster. Until then, the calls are not recorded.
+  ::setenv(kMissingVariable, "/dev/null", 1);
+  ::unsetenv(kMocksVariable);
+  if (!mocks) return;
+  const fs::path folder = scratch / "mocks";
+  make_directories(folder);
+  replace_file(folder / "mocks.ps1", mocks->text);
+  for (const std::string& module : mocks->modules) {
+    make_directories(folder / module);
+    // The version satisfies any minimum that a script requires.
+    replace_file(folder / module / (module + ".psd1"), "@{ ModuleVersion = '9999.0' }\n");
+  }
+  ::setenv(kMocksVariable, folder.c_str(), 1);
+  ::setenv("PSModulePath", in_front_of("PSModulePath", folder, ':').c_str(), 1);
+}
+
+std::string mocks_template(const std::vector<std::string>& missing) {
+  std::string text = kMocksTemplateHead;
+  std::set<std::string> written;
+  for (const std::string& call : missing) {
+    if (written.insert(failsim::folded(call)).second) text += "\n" + mock_for(call);
+  }
+  return text;
+}
+
+}  // namespace failsim::cli::sweep

@@ -1,0 +1,46 @@
+# Parses the file of --mocks without running it. Prints { text, functions, modules }, or { error } with the rest of a
+# sentence about the file.
+using namespace System.Management.Automation.Language
+param([string] $Path)
+Set-StrictMode -Version 3
+$ErrorActionPreference = 'Stop'
+. "$PSScriptRoot/../lib/mocks.ps1"
+
+function Exit-WithResult([hashtable] $Result) {
+    [Console]::Write((ConvertTo-Json $Result -Compress -EscapeHandling EscapeNonAscii))
+    exit
+}
+
+# A byte order mark decides. Otherwise, the file is in UTF-8 or else in Windows-1252, like a script.
+try { $text = [IO.File]::ReadAllText($Path, [Text.UTF8Encoding]::new($false, $true)) }
+catch [Text.DecoderFallbackException] { $text = [IO.File]::ReadAllText($Path, [Text.Encoding]::GetEncoding(1252)) }
+if ($text.Contains([char] 0)) {
+    Exit-WithResult @{ error = 'is not text, or is in UTF-16 without a byte order mark. Save it as UTF-8.' }
+}
+
+$errors = $null
+$tree = [Parser]::ParseInput($text, [ref] $null, [ref] $errors)
+foreach ($one in $errors) {
+    Exit-WithResult @{ error = "has a syntax error in line $($one.Extent.StartLineNumber): $($one.Message)" }
+}
+$isUnfilled = { param([Ast] $part) $part -is [CommandAst] -and $part.GetCommandName() -eq 'Complete-ThisMock' }
+foreach ($one in $tree.FindAll($isUnfilled, $true)) {
+    Exit-WithResult @{
+        error = "still has Complete-ThisMock in line $($one.Extent.StartLineNumber). Replace it by what the command " +
+            'should do, or delete the function.'
+    }
+}
+
+$listsModules = {
+    param([Ast] $part)
+    $part -is [AssignmentStatementAst] -and $part.Left.Extent.Text -eq '$MockedModules'
+}
+$modules = foreach ($one in $tree.FindAll($listsModules, $false)) {
+    try { $one.Right.Expression.SafeGetValue() }
+    catch {
+        Exit-WithResult @{ error = "must give `$MockedModules names in quotes in line $($one.Extent.StartLineNumber)." }
+    }
+}
+$functions = @(Get-MockName $tree)
+if (-not $functions -and -not $modules) { Exit-WithResult @{ error = 'has no function and no $MockedModules.' } }
+Exit-WithResult @{ text = $text; functions = $functions; modules = @($modules) }
