@@ -1,7 +1,11 @@
 // The clocks, prompts and limits of a command that `failsim run` or a sweep runs.
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ip/udp.hpp>
+#include <boost/asio/local/stream_protocol.hpp>
 #include <boost/json/parse.hpp>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "tests/e2e/running_cluster.h"
 
@@ -12,8 +16,8 @@ class CommandRun : public ClusterTest {
  protected:
   // Returns the outcome. The shell script runs in the test's folder.
   std::string run_script(const std::string& script, const std::string& options = "--on virtual") {
-    std::vector<std::string> words = split("/usr/bin/env -C " + base_.string() +
-                                           " " FAILSIM_PROGRAM " run -n 1 -o json " + options);
+    std::vector<std::string> words = split("/usr/bin/env -C " + base_.string() + " " + launcher_ +
+                                           FAILSIM_PROGRAM " run -n 1 -o json " + options);
     words.insert(words.end(), {"--", "bash", "-c", script});
     const Outcome outcome = run_program(words);
     shown_ = outcome.out + outcome.err;
@@ -21,6 +25,11 @@ class CommandRun : public ClusterTest {
     return cli::plain_in(result_, "outcome");
   }
 
+  static std::string python(const std::string& file) {
+    return "python3 -B '" FAILSIM_SOURCE_DIR "/tests/e2e/clocks/" + file + "'";
+  }
+
+  std::string launcher_;
   json::object result_;
   std::string shown_;
 };
@@ -32,9 +41,53 @@ TEST_F(CommandRun, TheWaitsOfTheShellTakeExactlyTheirVirtualTime) {
 }
 
 TEST_F(CommandRun, TheWaitsOfPythonTakeExactlyTheirVirtualTime) {
-  EXPECT_EQ(run_script("python3 '" FAILSIM_SOURCE_DIR "/tests/e2e/clocks/waits.py'"), "done")
-      << shown_;
+  EXPECT_EQ(run_script(python("waits.py")), "done") << shown_;
   EXPECT_EQ(result_.at("exact_time"), true);
+}
+
+TEST_F(CommandRun, TheReplacedCallsFollowTheirManualPages) {
+  EXPECT_EQ(run_script(python("calls.py"), "--on virtual --timeout 1h"), "done") << shown_;
+  EXPECT_EQ(result_.at("exact_time"), true);
+}
+
+class CommandWithRealWait : public CommandRun, public testing::WithParamInterface<const char*> {};
+
+TEST_P(CommandWithRealWait, FollowsRealTimeOnlyDuringTheWait) {
+  namespace asio = boost::asio;
+  asio::io_context io;
+  const asio::ip::udp::socket datagrams(io, {asio::ip::address_v4::loopback(), 0});
+  const asio::local::stream_protocol::acceptor server(io, (base_ / "outside-socket").string());
+  ASSERT_EQ(::mkfifo((base_ / "outside-fifo").c_str(), 0600), 0);
+  EXPECT_EQ(run_script("OUTSIDE_PORT=" + std::to_string(datagrams.local_endpoint().port()) +
+                           " timeout 1000 " + python("real_waits.py") + " " + GetParam(),
+                       "--on virtual --timeout 1h"),
+            "done")
+      << shown_;
+  EXPECT_EQ(result_.at("exact_time"), false);
+}
+
+INSTANTIATE_TEST_SUITE_P(Each, CommandWithRealWait,
+                         testing::Values("system_call", "timerfd", "timer_with_thread",
+                                         "periodic_timer", "socket_timeout", "unix_socket",
+                                         "datagram", "fifo"));
+
+TEST_F(CommandRun, TimeFollowsRealTimeForAProcessThatMayNotBeInspected) {
+  // Root could inspect a process that is not dumpable.
+  if (::geteuid() == 0) launcher_ = "setpriv --bounding-set=-sys_ptrace ";
+  EXPECT_EQ(run_script("timeout 20 env -u LD_PRELOAD python3 -c 'import ctypes, time; "
+                       "ctypes.CDLL(None).prctl(4, 0, 0, 0, 0); time.sleep(0.2)'"),
+            "done")
+      << shown_;
+  EXPECT_EQ(result_.at("exact_time"), false);
+}
+
+TEST_F(CommandRun, TheTimeLimitEndsALoopThatPollsAChild) {
+  EXPECT_EQ(
+      run_script("python3 -c 'import subprocess\nchild = subprocess.Popen([\"sleep\", \"99\"])\n"
+                 "while child.poll() is None: pass'",
+                 "--on virtual --timeout 20s"),
+      "hang");
+  EXPECT_EQ(result_.at("duration_ms"), 20000);
 }
 
 TEST_F(CommandRun, TimeDoesNotSkipPastAWaitThatItCannotSee) {

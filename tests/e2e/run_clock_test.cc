@@ -209,6 +209,18 @@ TEST_F(RunClockTest, FollowsRealTimeForAProgramThatDoesNotShareTheClock) {
   EXPECT_FALSE(end.is_time_exact);
 }
 
+TEST_F(RunClockTest, NamesOnlyTheWaitsOfItsOwnRunThatTookRealTime) {
+  launch(true);
+  for (int run = 0; run < 2; ++run) {
+    const auto waits = play("env -u LD_PRELOAD sleep 0.2").real_time_waits;
+    ASSERT_EQ(waits.size(), 1U);
+    EXPECT_EQ(waits.front().program, "sleep");
+    EXPECT_TRUE(waits.front().wait.ends_with("nanosleep")) << waits.front().wait;
+    clock_.emplace(cluster());
+    EXPECT_TRUE(play("sleep 1").real_time_waits.empty());
+  }
+}
+
 TEST_F(RunClockTest, ClosesAConnectionAfterAnUnknownVerb) {
   launch(true);
   const cli::LockstepConnection connection(cluster());

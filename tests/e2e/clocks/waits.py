@@ -1,8 +1,6 @@
 """Each wait must take exactly its virtual time. program_time_test.cc runs this."""
 import asyncio
-import contextlib
 import ctypes
-import datetime
 import errno
 import queue
 import select
@@ -11,26 +9,12 @@ import socket
 import subprocess
 import threading
 import time
-import unittest
 
-check = unittest.TestCase()
-CLOCKS = [time.time, time.monotonic, time.perf_counter, lambda: datetime.datetime.now().timestamp()]
-
-
-@contextlib.contextmanager
-def takes(seconds, delta=0.00001):
-    before = [clock() for clock in CLOCKS]
-    yield
-    for clock, began in zip(CLOCKS, before):
-        check.assertAlmostEqual(clock() - began, seconds, delta=delta)
+from timing import check, deadline, libc, takes
 
 
 async def sleep_in_parallel():
     await asyncio.gather(asyncio.sleep(20), asyncio.sleep(30))
-
-
-def deadline(clock, seconds):
-    return (ctypes.c_long * 2)(*divmod(time.clock_gettime_ns(clock) + seconds * 10**9, 10**9))
 
 
 def interrupt(*_):
@@ -75,7 +59,6 @@ with takes(30, delta=1):
     while time.monotonic() < end:
         pass
 
-libc = ctypes.CDLL(None)
 mutex, condition, attributes, rwlock = ((ctypes.c_long * 16)() for _ in range(4))
 libc.pthread_condattr_setclock(attributes, time.CLOCK_MONOTONIC)
 libc.pthread_cond_init(condition, attributes)

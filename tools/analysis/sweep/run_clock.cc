@@ -163,6 +163,15 @@ bool RunClock::is_exact() const {
   return is_virtual() && page_->followed_ns == followed_at_start_;
 }
 
+std::vector<RealTimeWait> RunClock::real_time_waits() const {
+  if (!is_virtual()) return {};
+  std::vector<RealTimeWait> waits;
+  for (const lockstep::RealTimeCause& cause : page_->causes) {
+    if (cause.followed_ns > followed_at_start_) waits.push_back({cause.program, cause.wait});
+  }
+  return waits;
+}
+
 std::int64_t RunClock::waits() const {
   return is_virtual() ? page_->waits.load() : 0;
 }

@@ -14,11 +14,13 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <vector>
 
 #include <sys/types.h>
 #include <unistd.h>
 
 #include "node/base/system_calls.h"
+#include "tools/analysis/sweep/program/program.h"
 #include "tools/backend/client/directory.h"
 #include "tools/backend/client/lockstep_protocol.h"
 
@@ -41,6 +43,8 @@ class RunClock {
   Nanoseconds started_at() const { return started_at_; }
   // Returns false with real processes, and once virtual time has had to follow real time.
   bool is_exact() const;
+  // Returns the most recent reasons for which virtual time has followed real time.
+  std::vector<RealTimeWait> real_time_waits() const;
   // Counts the program's requests and sleeps in virtual time. A spinning program adds none.
   std::int64_t waits() const;
 

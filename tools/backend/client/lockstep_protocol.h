@@ -12,6 +12,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <ctime>
 
 namespace failsim::lockstep {
 
@@ -21,6 +22,13 @@ inline constexpr char kSocketFile[] = "socket";
 
 // Each request of a program takes this long to arrive, so that a polling loop makes progress.
 inline constexpr std::int64_t kRequestCostNs = 10'000'000;
+
+// This is a reason for which time has followed real time. Both texts end with a null character.
+struct RealTimeCause {
+  char program[16];
+  char wait[104];
+  std::atomic<std::int64_t> followed_ns;  // This is the page's value after its last occurrence.
+};
 
 // Only the backend writes the page. It does so before it sends a reply or a response.
 struct Page {
@@ -32,13 +40,33 @@ struct Page {
   std::atomic<std::int64_t> followed_ns;
   // This counts the requests and sleeps of programs, so it is constant while a program spins.
   std::atomic<std::int64_t> waits;
+  RealTimeCause causes[8];  // These are the most recent ones.
+};
+
+// Time follows real time while a thread is blocked in a system call that has a timeout. The
+// preloaded library passes this type for the timeouts that do not count.
+struct IgnoredTimeout {
+  static constexpr std::uint64_t kMark = 0x6661'696c'7369'6d21;
+
+  timespec time = {};
+  std::uint64_t mark = kMark;
 };
 
 enum class Verb : std::uint8_t {
   kSleep,     // Time skips to `value` when the whole program is blocked.
   kDeadline,  // The reply comes at `value`, but time does not skip for the sake of this wait.
-  kRealTime,  // The program really waits, so time follows real time. There is no reply.
-  kCancel,    // This only ends the connection's wait or turn. There is no reply.
+  kRealTime,  // A timer of the kernel expires at `value`. Time follows real time until then.
+  kSignal,    // It is like kSleep, but the client's process gets a timer's signal, and no reply.
+  // The backend keeps each process's ITIMER_REAL, which outlives the connection and an execve().
+  kSetItimer,  // `value` is the delay, or 0. The reply comes at once, with the previous setting.
+  kGetItimer,  // The reply comes at once.
+  // These messages have a descriptor attached, and no reply. They count until the program has
+  // closed its last copy of the descriptor.
+  kBound,          // The socket has a local address, which therefore belongs to the program.
+  kConnected,      // The socket exchanges data with the address that follows the message.
+  kSocketTimeout,  // The socket has SO_RCVTIMEO or SO_SNDTIMEO.
+  kTimerfd,        // It is like kRealTime. `data` has the descriptor's number in the client.
+  kCancel,         // This only ends the connection's wait or turn. There is no reply.
   // Only failsim itself uses the following verbs.
   kAlarm,  // It is like kDeadline, and the client then has the turn until its next message.
   kTurn,   // It is like kSleep, and the client then has the turn until its next message.
@@ -53,11 +81,17 @@ struct Message {
   std::uint8_t is_from_sweep = 0;
   // If it is 1, the wait makes time pass only while the client is part of a watched program.
   std::uint8_t needs_watch = 0;
-  std::int32_t watcher = 0;  // With kWatch, time also waits for this thread.
+  std::int32_t watcher = 0;   // With kWatch, time also waits for this thread.
+  std::int64_t interval = 0;  // This is the period of kSetItimer.
+  std::int64_t data = 0;      // With kSignal, this is the signal's value.
+  std::int64_t signal = 0;
 };
 
 struct Reply {
   std::int64_t steady_ns = 0;
+  // These describe ITIMER_REAL.
+  std::int64_t left_ns = 0;
+  std::int64_t interval_ns = 0;
 };
 
 }  // namespace failsim::lockstep

@@ -1,5 +1,6 @@
 # Runs the user's own programs: in a VM, and for the fault sweep.
 add_library(guest_program STATIC
+  blocked_call.cc
   clock_capability.cc
   keeper.cc
   namespaces.cc

@@ -5,10 +5,12 @@ add_library(virtual_backend STATIC
   lockstep.cc
   lockstep_requests.cc
   lockstep_socket.cc
+  lockstep_timers.cc
   node_files.cc
+  program_descriptors.cc
   program_watch.cc
   simulated_faults.cc
   simulated_node.cc
   virtual_backend.cc
   virtual_clock.cc)
-target_link_libraries(virtual_backend PUBLIC launcher sim dashboard)
+target_link_libraries(virtual_backend PUBLIC guest_program launcher sim dashboard)

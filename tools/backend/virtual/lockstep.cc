@@ -1,6 +1,8 @@
 #include "tools/backend/virtual/lockstep.h"
 
 #include <algorithm>
+#include <cstdio>
+#include <string>
 #include <vector>
 
 #include <unistd.h>
@@ -15,6 +17,8 @@ namespace {
 
 constexpr Duration kLongestUnseenWait = 300 * kMillisecond;
 constexpr Duration kLongestComputation = 10 * kSecond;
+// This is the default timer slack of Linux. A loop of shorter sleeps would hardly let time pass.
+constexpr Duration kShortestSleep = 50'000;
 constexpr std::chrono::milliseconds kBetweenLooks{10};
 constexpr std::chrono::milliseconds kIdlePause{100};
 constexpr std::chrono::microseconds kShortestLookPause{50};
@@ -38,11 +42,17 @@ void Lockstep::publish_time() {
 
 Lockstep::WaitId Lockstep::add(Wait wait) {
   if (wait.process != 0 && !programs_.is_in_program(wait.process)) programs_.find_members();
+  if (wait.process != 0 && wait.due > now()) wait.due = std::max(wait.due, now() + kShortestSleep);
   if (is_skipping_) clock_.notify();
   if (wait.kind >= Kind::kSleep) unseen_wait_ = 0;
   added_at_ = RealClock::now();
   waits_.emplace(++last_id_, std::move(wait));
   return last_id_;
+}
+
+Time Lockstep::due_of(WaitId wait) const {
+  const auto found = waits_.find(wait);
+  return found == waits_.end() ? kNever : found->second.due;
 }
 
 void Lockstep::cluster_changed() {
@@ -55,7 +65,9 @@ void Lockstep::cluster_changed() {
 void Lockstep::drop_abandoned_waits() {
   std::vector<WaitId> abandoned;
   for (const auto& [id, wait] : waits_) {
-    if (wait.client != nullptr && wait.client->is_gone) abandoned.push_back(id);
+    if ((wait.client != nullptr && wait.client->is_gone) ||
+        (wait.process != 0 && !programs_.is_known(wait.process)))
+      abandoned.push_back(id);
   }
   for (const WaitId id : abandoned) cancel(id);
 }
@@ -77,14 +89,13 @@ void Lockstep::end_turn(TurnId turn) {
 Lockstep::Agenda Lockstep::agenda(bool with_alarms) const {
   Agenda agenda;
   std::pair<Time, Kind> first = {kNever, Kind::kAlarm};
-  bool needs_real_time = false;
   for (const auto& [id, wait] : waits_) {
     if ((open_turns_.contains(wait.turn) ? wait.turn : kNoTurn) != turn_) continue;
     if (wait.kind == Kind::kAlarm && !with_alarms) continue;
     const bool may_pass_time = wait.process == 0 || programs_.is_in_program(wait.process);
-    needs_real_time = needs_real_time || (may_pass_time && wait.kind == Kind::kRealTime);
+    if (may_pass_time && wait.kind == Kind::kRealTime) agenda.real_timer_of = wait.process;
     if (may_pass_time && wait.kind >= Kind::kSleep) {
-      agenda.need = TimeNeed::kSkip;
+      agenda.wants_skip = true;
       agenda.has_program_wait = agenda.has_program_wait || !wait.is_from_sweep;
     }
     if (const std::pair order(std::max(wait.due, now()), wait.kind); order < first) {
@@ -93,7 +104,6 @@ Lockstep::Agenda Lockstep::agenda(bool with_alarms) const {
     }
   }
   agenda.due = first.first;
-  if (needs_real_time) agenda.need = TimeNeed::kRealTime;
   return agenda;
 }
 
@@ -104,34 +114,40 @@ Lockstep::RealClock::time_point Lockstep::advance() {
   const Duration passed = (real_now - std::exchange(advanced_at_, real_now)).count();
   drop_abandoned_waits();
   const Agenda waiting = agenda(false);
-  if (waiting.need == TimeNeed::kRealTime) return follow_real_time(passed);
+  if (waiting.real_timer_of != 0)
+    return follow_real_time(passed, {waiting.real_timer_of, "a POSIX timer"});
+  if (const auto timer =
+          turn_ == kNoTurn ? programs_.descriptors().armed_timer(now()) : std::nullopt)
+    return follow_real_time(passed, *timer);
   const bool is_due = waiting.due == now();
-  const bool is_wanted = is_due || waiting.need == TimeNeed::kSkip;
+  const bool is_wanted = is_due || waiting.wants_skip;
   if (!is_wanted && (turn_ != kNoTurn || !programs_.has_programs())) return real_now + kIdlePause;
   if (!is_wanted && real_now < added_at_ + kBetweenLooks) return added_at_ + kBetweenLooks;
 
   const bool needs_look =
       turn_ == kNoTurn && (!is_due || (has_woken_client_ && !waits_.at(waiting.next).is_urgent));
   if (needs_look && !are_clients_blocked(waiting)) {
-    if (has_computed_too_long()) return follow_real_time(passed);
+    if (has_computed_too_long())
+      return follow_real_time(passed, {programs_.last_running(), "a computation without a wait"});
     return is_wanted ? look_again_soon() : real_now + kBetweenLooks;
   }
   // What a client has sent before it blocked belongs to this instant.
   if (host_.poll_input()) return real_now;
-  if (needs_look) {
-    has_woken_client_ = false;
+  if (needs_look) has_woken_client_ = false;
+  if (needs_look && !is_due) {
     computation_ = {real_now};
-    if (!is_due && programs_.has_real_timer()) return follow_real_time(passed);
+    if (const auto wait = programs_.real_wait()) return follow_real_time(passed, *wait);
   }
   if (is_wanted) {
-    pass(kMaximumDuration, false);
+    pass(kMaximumDuration, nullptr);
     return advanced_at_ = RealClock::now();
   }
   // After a longer gap, the program may have been running for most of it.
   unseen_wait_ += std::min(passed, 2 * std::chrono::nanoseconds(kBetweenLooks).count());
   has_had_unseen_wait_ = has_had_unseen_wait_ || unseen_wait_ >= kLongestUnseenWait;
-  return has_had_unseen_wait_ ? follow_real_time(std::exchange(unseen_wait_, 0))
-                              : real_now + kBetweenLooks;
+  if (!has_had_unseen_wait_) return real_now + kBetweenLooks;
+  return follow_real_time(std::exchange(unseen_wait_, 0),
+                          {programs_.newest_process(), "a wait for something outside the program"});
 }
 
 // Between two programs, the gateway must not let time pass while the sweep, which is the
@@ -149,19 +165,39 @@ bool Lockstep::has_computed_too_long() {
   return computation_.used - computation_.used_at_first >= kLongestComputation;
 }
 
-Lockstep::RealClock::time_point Lockstep::follow_real_time(Duration passed) {
-  pass(passed, true);
+Lockstep::RealClock::time_point Lockstep::follow_real_time(Duration passed, const RealWait& cause) {
+  pass(passed, &cause);
   const std::chrono::nanoseconds until_next(agenda(true).due - now());
   return advanced_at_ + std::min<std::chrono::nanoseconds>(until_next, kBetweenLooks);
 }
 
-void Lockstep::pass(Duration most, bool follows_real_time) {
+// A new cause replaces the one that has not occurred for the longest time.
+void Lockstep::publish_cause(const RealWait& cause) {
+  using Slot = lockstep::RealTimeCause;
+  const std::string program = name_of_process(cause.process).substr(0, sizeof Slot::program - 1);
+  const std::string what = cause.what.substr(0, sizeof Slot::wait - 1);
+  Slot* slot = std::ranges::find_if(
+      page_->causes, [&](const Slot& one) { return one.program == program && one.wait == what; });
+  if (slot == std::end(page_->causes)) {
+    slot = std::ranges::min_element(page_->causes, {},
+                                    [](const Slot& one) { return one.followed_ns.load(); });
+    slot->followed_ns = 0;
+    std::snprintf(slot->program, sizeof slot->program, "%s", program.c_str());
+    std::snprintf(slot->wait, sizeof slot->wait, "%s", what.c_str());
+  }
+  slot->followed_ns = page_->followed_ns.load();
+}
+
+void Lockstep::pass(Duration most, const RealWait* cause) {
   if (const Time due = agenda(true).due; due > now()) {
     is_skipping_ = true;
     const Duration skipped =
         clock_.skip(std::min(most, due - now()), [&] { return agenda(true).due < due; });
     is_skipping_ = false;
-    if (follows_real_time) page_->followed_ns += skipped;
+    if (cause != nullptr) {
+      page_->followed_ns += skipped;
+      publish_cause(*cause);
+    }
     publish_time();
   }
   const Agenda waiting = agenda(true);

@@ -7,8 +7,8 @@
 //
 // The sweep acts in turns. During a turn, only the waits that the sweep begins in it count.
 //
-// Time follows real time only for a program that would otherwise never continue: one that waits for
-// something that failsim cannot see, or that never blocks.
+// Time follows real time for a program that waits for something that failsim cannot see, or that
+// never blocks. The page then has the cause.
 #pragma once
 
 #include <functional>
@@ -37,7 +37,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   enum class Kind : std::uint8_t {
     kAlarm,     // It ends only when time is about to pass, so never while a client acts.
     kDeadline,  // It ends on time, but does not make time pass.
-    kRealTime,  // Time follows real time while it exists.
+    kRealTime,  // Time follows real time until it is due.
     kSleep,     // Time skips to it.
     kStep,      // Time skips to it, and its end wakes no program.
   };
@@ -50,7 +50,8 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
     // If this is set, the wait ends at most so long after the cluster's next change.
     std::optional<Duration> after_change = std::nullopt;
     std::shared_ptr<const node::Asker> client = nullptr;  // The wait is dropped when it has gone.
-    // If this is set, the wait makes time pass only while that process is part of a program.
+    // If this is set, the wait makes time pass only while that process is part of a program. It is
+    // dropped when the process has ended.
     pid_t process = 0;
     bool is_urgent = false;  // When the wait is due, it ends even if a program is running.
   };
@@ -67,6 +68,8 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
 
   WaitId add(Wait wait);
   void cancel(WaitId wait) { waits_.extract(wait); }
+  // Returns kNever if the wait is over.
+  Time due_of(WaitId wait) const;
   void cluster_changed();
 
   TurnId turn() const { return turn_; }
@@ -84,7 +87,8 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   struct Agenda {
     WaitId next = 0;
     Time due = kNever;
-    TimeNeed need = TimeNeed::kNone;
+    bool wants_skip = false;
+    pid_t real_timer_of = 0;  // This process has a wait of the kind kRealTime.
     bool has_program_wait = false;
   };
 
@@ -99,9 +103,10 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   void drop_abandoned_waits();
   bool are_clients_blocked(const Agenda& agenda);
   bool has_computed_too_long();
-  RealClock::time_point follow_real_time(Duration passed);
-  // Lets at most this time pass, and ends the first wait that is due.
-  void pass(Duration most, bool follows_real_time);
+  RealClock::time_point follow_real_time(Duration passed, const RealWait& cause);
+  void publish_cause(const RealWait& cause);
+  // Lets at most this time pass, and ends the first wait that is due. Without a cause, time skips.
+  void pass(Duration most, const RealWait* cause);
   RealClock::time_point look_again_soon();
 
   BackendHost& host_;

@@ -1,6 +1,7 @@
 #include "tools/backend/virtual/lockstep_socket.h"
 
 #include <cerrno>
+#include <cstring>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
@@ -9,18 +10,18 @@
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/supervisor.h"
+#include "tools/backend/virtual/lockstep_timers.h"
 
 namespace failsim::cli {
 namespace {
 
 using ClockSocket = boost::asio::posix::stream_descriptor;
 
+// Returns 0 if it is unknown.
 pid_t peer_process(int socket) {
   ucred peer = {};
   socklen_t size = sizeof peer;
-  if (::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0)
-    fail_errno("Identifying a client of the clock failed", "");
-  return peer.pid;
+  return ::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
 }
 
 // The sandbox has its own process IDs.
@@ -29,21 +30,44 @@ bool is_outside_sandbox(pid_t process) {
   return fs::equivalent("/proc/self/ns/pid", "/proc/" + std::to_string(process) + "/ns/pid", gone);
 }
 
+struct ClockPacket {
+  lockstep::Message message;
+  sockaddr_storage address = {};
+  FileDescriptor file;
+};
+
+// Returns the result of recvmsg(). A packet has at most one descriptor, and the kernel closes
+// others.
+ssize_t receive_clock_packet(int socket, ClockPacket& packet) {
+  iovec parts[] = {{&packet.message, sizeof packet.message},
+                   {&packet.address, sizeof packet.address}};
+  alignas(cmsghdr) char control[CMSG_SPACE(sizeof(int))] = {};
+  msghdr header = {nullptr, 0, parts, 2, control, CMSG_LEN(sizeof(int)), 0};
+  const ssize_t got = ::recvmsg(socket, &header, MSG_CMSG_CLOEXEC);
+  if (const cmsghdr* rights = got < 0 ? nullptr : CMSG_FIRSTHDR(&header)) {
+    int file = -1;
+    std::memcpy(&file, CMSG_DATA(rights), sizeof file);
+    packet.file = FileDescriptor(file);
+  }
+  return got;
+}
+
 class ClockClient : public std::enable_shared_from_this<ClockClient> {
  public:
-  ClockClient(ClockSocket socket, std::weak_ptr<Lockstep> lockstep)
-      : socket_(std::move(socket)), lockstep_(std::move(lockstep)) {}
+  ClockClient(ClockSocket socket, std::weak_ptr<Lockstep> lockstep,
+              std::shared_ptr<IntervalTimers> timers)
+      : socket_(std::move(socket)), lockstep_(std::move(lockstep)), timers_(std::move(timers)) {}
 
   void read() {
     const std::shared_ptr<Lockstep> clock = lockstep_.lock();
     if (clock == nullptr) return;
-    lockstep::Message message;
-    // The analyzer takes std::weak_ptr::lock() for the lock of a mutex.
-    // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection)
-    const ssize_t got = ::recv(socket_.native_handle(), &message, sizeof message, MSG_TRUNC);
+    ClockPacket packet;
+    const ssize_t got = receive_clock_packet(socket_.native_handle(), packet);
     if (got >= 0 || errno != EAGAIN) {
       release(*clock);
-      if (got != sizeof message || !perform(*clock, message)) return;
+      if (got < static_cast<ssize_t>(sizeof packet.message)) return;
+      if (packet.file.get() >= 0) return note_descriptor(clock->programs(), packet);
+      if (!perform(*clock, packet.message)) return;
     }
     socket_.async_wait(ClockSocket::wait_read,
                        [self = shared_from_this()](const boost::system::error_code& error) {
@@ -60,6 +84,22 @@ class ClockClient : public std::enable_shared_from_this<ClockClient> {
     if (program_ != 0) clock.programs().remove(std::exchange(program_, 0));
   }
 
+  void note_descriptor(ProgramWatch& programs, const ClockPacket& packet) const {
+    using enum lockstep::Verb;
+    if (programs.is_failsim(peer_)) return;
+    ProgramDescriptors& descriptors = programs.descriptors();
+    const lockstep::Message& message = packet.message;
+    const int file = packet.file.get();
+    if (message.verb == kBound) descriptors.note_bound(file);
+    if (message.verb == kSocketTimeout) descriptors.note_socket_timeout(file);
+    if (message.verb == kTimerfd)
+      descriptors.note_timer(peer_, static_cast<int>(message.data), file, message.value);
+    if (message.verb != kConnected) return;
+    // Only a connected Unix socket knows the process of its peer.
+    if (const pid_t other = peer_process(file); other == 0 || !programs.shares_clock(other))
+      descriptors.note_connected(peer_, file, packet.address);
+  }
+
   // Returns false if the message is invalid, which ends the connection.
   bool perform(Lockstep& clock, const lockstep::Message& message) {
     using enum lockstep::Verb;
@@ -68,7 +108,13 @@ class ClockClient : public std::enable_shared_from_this<ClockClient> {
     if (message.verb == kWatch) {
       program_ = static_cast<pid_t>(message.value);
       clock.programs().add(program_, message.watcher);
-      reply(clock);
+      reply({clock.now()});
+    } else if (message.verb == kGetItimer || message.verb == kSetItimer) {
+      const lockstep::Reply before = timers_->setting(clock, peer_);
+      if (message.verb == kSetItimer) timers_->set(clock, peer_, message.value, message.interval);
+      reply(before);
+    } else if (message.verb >= kBound && message.verb <= kTimerfd) {
+      return false;
     } else if (message.verb != kCancel) {
       wait_ = clock.add(wait_for(clock, message));
     }
@@ -78,42 +124,44 @@ class ClockClient : public std::enable_shared_from_this<ClockClient> {
   Lockstep::Wait wait_for(Lockstep& clock, const lockstep::Message& message) {
     using enum lockstep::Verb;
     const pid_t process = message.needs_watch != 0 ? peer_ : 0;
-    if (message.verb == kRealTime) return {.kind = Kind::kRealTime, .process = process};
+    if (message.verb == kSignal) return signal_wait(clock, peer_, message);
     Lockstep::Wait wait{.due = message.value,
-                        .end = [this, &clock] { reply(clock); },
+                        .end = [this, &clock] { reply({clock.now()}); },
                         .is_from_sweep = message.is_from_sweep != 0,
                         .process = process,
                         .is_urgent = message.verb == kTurn && message.is_from_sweep != 0};
     if (message.ends_at_change != 0) wait.after_change = message.verb == kSleep ? kAfterChange : 0;
     if (message.verb == kDeadline) wait.kind = wait.after_change ? Kind::kAlarm : Kind::kDeadline;
+    if (message.verb == kRealTime) wait.kind = Kind::kRealTime;
     if (message.verb == kAlarm) wait.kind = Kind::kAlarm;
     if (message.verb == kSleep && wait.is_from_sweep) wait.turn = clock.turn();
     if (message.verb == kAlarm || message.verb == kTurn) {
       wait.end = [this, &clock] {
         turn_ = clock.begin_turn();
         wait_ = clock.add({});  // Time skips while the turn is suspended.
-        reply(clock);
+        reply({clock.now()});
       };
     }
     if (message.verb == kYield && clock.turn() != Lockstep::kNoTurn) {
       wait.kind = Kind::kAlarm;
       wait.end = [this, &clock, turn = clock.suspend_turn()] {
         clock.resume_turn(turn);
-        reply(clock);
+        reply({clock.now()});
       };
     }
-    if (wait.kind == Kind::kSleep && !wait.is_from_sweep) clock.count_program_wait();
+    if (wait.kind == Kind::kSleep && !wait.is_from_sweep && wait.due > clock.now())
+      clock.count_program_wait();
     return wait;
   }
 
   // If the client has gone, the next read() notices that.
-  void reply(const Lockstep& clock) {
-    const lockstep::Reply reply{clock.now()};
+  void reply(const lockstep::Reply& reply) {
     ::send(socket_.native_handle(), &reply, sizeof reply, MSG_NOSIGNAL);
   }
 
   ClockSocket socket_;
   const std::weak_ptr<Lockstep> lockstep_;
+  const std::shared_ptr<IntervalTimers> timers_;
   const pid_t peer_ = peer_process(socket_.native_handle());
   Lockstep::WaitId wait_ = 0;
   Lockstep::TurnId turn_ = Lockstep::kNoTurn;
@@ -121,20 +169,21 @@ class ClockClient : public std::enable_shared_from_this<ClockClient> {
 };
 
 void accept_clock_clients(BackendHost& host, const std::shared_ptr<ClockSocket>& listener,
-                          const std::weak_ptr<Lockstep>& lockstep) {
+                          const std::weak_ptr<Lockstep>& lockstep,
+                          const std::shared_ptr<IntervalTimers>& timers) {
   while (true) {
     const int socket =
         ::accept4(listener->native_handle(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (socket < 0) break;
-    std::make_shared<ClockClient>(ClockSocket(host.io(), socket), lockstep)->read();
+    std::make_shared<ClockClient>(ClockSocket(host.io(), socket), lockstep, timers)->read();
   }
   if (errno == EMFILE || errno == ENFILE) {
     return host.give_up({{Code::kNoSystemResources, "Too many processes are sleeping at once.",
                           "Raise the limit of open files."}});
   }
   listener->async_wait(ClockSocket::wait_read,
-                       [&host, listener, lockstep](const boost::system::error_code& error) {
-                         if (!error) accept_clock_clients(host, listener, lockstep);
+                       [&host, listener, lockstep, timers](const boost::system::error_code& error) {
+                         if (!error) accept_clock_clients(host, listener, lockstep, timers);
                        });
 }
 
@@ -143,7 +192,8 @@ void accept_clock_clients(BackendHost& host, const std::shared_ptr<ClockSocket>&
 void serve_lockstep_socket(BackendHost& host, const std::shared_ptr<Lockstep>& lockstep) {
   const int listener =
       listen_in(lockstep_folder(host.options().directory), lockstep::kSocketFile, SOCK_SEQPACKET);
-  accept_clock_clients(host, std::make_shared<ClockSocket>(host.io(), listener), lockstep);
+  accept_clock_clients(host, std::make_shared<ClockSocket>(host.io(), listener), lockstep,
+                       std::make_shared<IntervalTimers>());
 }
 
 }  // namespace failsim::cli

@@ -1,6 +1,8 @@
 #include "tools/backend/virtual/program_watch.h"
 
 #include <algorithm>
+#include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -12,6 +14,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <linux/magic.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <sys/wait.h>
@@ -44,23 +47,14 @@ std::string proc_folder(pid_t process, pid_t thread) {
 std::string read_task_file(const std::string& path) {
   const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   char text[512] = {};
-  return file.get() >= 0 && ::read(file.get(), text, sizeof text - 1) > 0 ? text : "";
+  const ssize_t got = ::read(file.get(), text, sizeof text);
+  return {text, got < 0 ? 0 : static_cast<std::size_t>(got)};
 }
 
-// `call` has the number of a system call, and then its arguments.
-bool is_timed_call(const std::string& call) {
-  char* next = nullptr;
-  const long number = std::strtol(call.c_str(), &next, 10);
-  std::uint64_t arguments[5] = {};
-  for (std::uint64_t& argument : arguments) argument = std::strtoull(next, &next, 16);
-  return number == SYS_nanosleep || number == SYS_clock_nanosleep ||
-         (number == SYS_futex && arguments[3] != 0) || (number == SYS_ppoll && arguments[2] != 0) ||
-         (number == SYS_pselect6 && arguments[4] != 0) ||
-#ifdef SYS_poll
-         (number == SYS_poll && static_cast<int>(arguments[2]) > 0) ||
-         (number == SYS_epoll_wait && static_cast<int>(arguments[3]) > 0) ||
-#endif
-         (number == SYS_epoll_pwait && static_cast<int>(arguments[3]) > 0);
+// The descriptors of the sleeping threads' connections must still fit.
+bool can_spare_descriptor(int file) {
+  rlimit limit = {};
+  return ::getrlimit(RLIMIT_NOFILE, &limit) == 0 && static_cast<rlim_t>(file) < limit.rlim_cur / 4;
 }
 
 bool has_mapped_clock(pid_t process) {
@@ -149,6 +143,11 @@ OwnChildren own_children() {
 
 }  // namespace
 
+std::string name_of_process(pid_t process) {
+  const std::string name = read_task_file(proc_folder(process) + "/comm");
+  return name.substr(0, name.rfind('\n'));
+}
+
 void ProgramWatch::add(pid_t program, pid_t watcher) {
   watchers_[program] = watcher;
   find_members();
@@ -161,15 +160,29 @@ void ProgramWatch::remove(pid_t program) {
   find_members();
 }
 
+bool ProgramWatch::shares_clock(pid_t process) {
+  if (process == ::getpid() || process == ::getppid()) return true;
+  if (!members_.contains(process)) find_members();
+  return members_.contains(process);
+}
+
+// The first process of a program is its guard, or the worker of a script.
+bool ProgramWatch::is_failsim(pid_t process) const {
+  if (watchers_.contains(process)) return true;
+  const std::string name = name_of_process(process);
+  return name == "failsim" || name == "failsim-remote" || name == "bwrap";
+}
+
 // The threads are read one after another. One of them may wake an earlier one and then block, but
 // not without using processor time.
 bool ProgramWatch::are_all_blocked() {
+  to_examine_.clear();
+  ++looks_;
   const std::map<pid_t, Duration> own_before = own_thread_times();
   if (!has_programs() && own_children() == OwnChildren::kNone)
     return is_blocked(::getpid()) && own_thread_times() == own_before;
   if (const pid_t thread = std::exchange(last_running_, 0); thread != 0 && can_run(thread, thread))
     return false;
-  in_timed_call_.clear();
   const Duration before = exact_processor_time(members_);
   const auto are_watchers_blocked = [this] {
     return std::ranges::none_of(
@@ -182,11 +195,18 @@ bool ProgramWatch::are_all_blocked() {
   }
   if (!is_blocked(::getpid()) || !are_watchers_blocked()) return false;
   const pid_t newest = newest_task_id();
-  if (may_have_process_between(listed_until_, newest) && find_members()) return false;
+  const bool has_lost_member = std::ranges::any_of(
+      members_, [](pid_t member) { return ::kill(member, 0) != 0 && errno == ESRCH; });
+  if ((has_lost_member || may_have_process_between(listed_until_, newest)) && find_members())
+    return false;
   if (own_children() == OwnChildren::kOneHasEnded || exact_processor_time(members_) != before ||
       own_thread_times() != own_before)
     return false;
   listed_until_ = newest;  // No member was in the middle of a fork.
+  if (looks_ > swept_at_ + 64) {
+    std::erase_if(threads_, [this](const auto& thread) { return thread.second.look != looks_; });
+    swept_at_ = looks_;
+  }
   return true;
 }
 
@@ -200,23 +220,59 @@ bool ProgramWatch::is_blocked(pid_t process) {
 // A thread that was preempted on its way into a wait already has the state S, but its file
 // `syscall` says "running". Where ptrace is restricted, that file reads as empty.
 bool ProgramWatch::can_run(pid_t process, pid_t thread) {
-  const std::string folder = proc_folder(process, thread);
-  const std::string call = read_task_file(folder + "/syscall");
-  if (is_in_program(process) && is_timed_call(call)) in_timed_call_.insert(process);
-  if (std::strtol(call.c_str(), nullptr, 10) == SYS_futex) return false;  // Most threads end here.
-  const char state = call.starts_with("running") ? 'R' : read_task_stat(folder).state;
+  Thread& known = threads_[thread];
+  known.look = looks_;
+  const auto read_call = [&] {
+    const ssize_t got = ::pread(known.call_file.get(), known.call, sizeof known.call - 1, 0);
+    known.call[got < 0 ? 0 : got] = '\0';
+    return got > 0;
+  };
+  if (!read_call()) {
+    const std::string path = proc_folder(process, thread) + "/syscall";
+    known.call_file = FileDescriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!read_call() || !can_spare_descriptor(known.call_file.get())) known.call_file = {};
+  }
+  if (known.call[0] != '\0' && known.harmless_call == known.call) return false;  // Most end here.
+  char state = 'S';
+  if (std::strncmp(known.call, "running", 7) == 0) {
+    state = 'R';
+  } else if (std::strtol(known.call, nullptr, 10) != SYS_futex) {
+    state = read_task_stat(proc_folder(process, thread)).state;
+  }
+  if (state == 'S' && is_in_program(process)) to_examine_.emplace_back(process, thread);
   if (state != 'R' && state != 'D') return false;
   last_running_ = thread;
   return true;
 }
 
-bool ProgramWatch::has_real_timer() {
-  return std::ranges::any_of(in_timed_call_, [this](pid_t process) {
-    if (!is_in_program(process)) return false;
-    bool& uses_clock = all_processes_.at(process).uses_clock;
-    uses_clock = uses_clock || has_mapped_clock(process);
-    return !uses_clock;
-  });
+std::optional<RealWait> ProgramWatch::real_wait() {
+  for (const auto& [process, thread] : to_examine_) {
+    std::string what = real_wait_of(process, thread);
+    if (!what.empty() && !is_failsim(process)) return RealWait{process, std::move(what)};
+  }
+  return descriptors_.outside_connection();
+}
+
+// Yama hides the calls of every process, because the supervisor is not their ancestor. It does not
+// hide that a process has the preloaded library, which covers the waits of the C library.
+std::string ProgramWatch::real_wait_of(pid_t process, pid_t thread) {
+  Thread& known = threads_[thread];
+  if (known.call[0] == '\0') return uses_clock(process) ? "" : "a wait that may not be inspected";
+  const BlockedCall call(proc_folder(process, thread), known.call);
+  if (std::string name = call.timed_name(); !name.empty()) return name;
+  // The same arguments of a call without descriptors always mean the same.
+  if (call.number() == SYS_futex || (call.number() == SYS_ppoll && call.argument(1) == 0))
+    known.harmless_call = known.call;
+  return descriptors_.real_file_of(call);
+}
+
+bool ProgramWatch::uses_clock(pid_t process) {
+  const auto known = all_processes_.find(process);
+  const std::string image = read_task_file(proc_folder(process) + "/auxv");
+  if (known == all_processes_.end() || image.empty()) return false;
+  if (known->second.image_with_clock != image && has_mapped_clock(process))
+    known->second.image_with_clock = image;
+  return known->second.image_with_clock == image;
 }
 
 // Not every kernel lists the children of a process, so this lists all processes.

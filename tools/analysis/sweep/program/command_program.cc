@@ -1,5 +1,6 @@
 #include "tools/analysis/sweep/program/command_program.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fcntl.h>
@@ -50,9 +51,11 @@ class RunningCommand : public RunningCopy {
   void read(ProgramEnd& end) override {
     end.exit = program_.read(end.output);
     const auto now = std::chrono::steady_clock::now();
-    if (end.exit || !prompts_ || now - looked_at_ < kLookForPromptsEvery) return;
-    looked_at_ = now;
+    if (end.exit || !prompts_ || now < next_look_) return;
     prompts_->serve(root(), end, [&] { end.exit = program_.read(end.output); });
+    // A look reads the files of every thread, and no virtual time passes meanwhile.
+    const auto cost = std::chrono::steady_clock::now() - now;
+    next_look_ = now + std::max<std::chrono::nanoseconds>(kLookForPromptsEvery, 20 * cost);
   }
 
  private:
@@ -60,7 +63,8 @@ class RunningCommand : public RunningCopy {
 
   std::optional<PromptPipe> prompts_;
   GuardedProgram program_;
-  std::chrono::steady_clock::time_point looked_at_ = std::chrono::steady_clock::now();
+  std::chrono::steady_clock::time_point next_look_ =
+      std::chrono::steady_clock::now() + kLookForPromptsEvery;
 };
 
 class CommandProgram : public Program {

@@ -1,16 +1,14 @@
 #include "tools/analysis/sweep/program/process_status.h"
 
-#include <algorithm>
-#include <array>
 #include <fstream>
 #include <sstream>
 #include <vector>
 
 #include <poll.h>
-#include <sys/select.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "tools/backend/program/blocked_call.h"
 #include "tools/base/files.h"
 
 namespace failsim::cli::sweep {
@@ -49,69 +47,13 @@ TreeMembers members_of_tree(pid_t root) {
   return tree;
 }
 
-struct SystemCall {
-  long number = -1;  // It is -1 unless the thread is blocked in a call.
-  std::array<std::size_t, 3> arguments = {};
-};
-
-SystemCall system_call_of(const fs::path& thread) {
-  std::istringstream line(status_line(thread / "syscall"));
-  SystemCall call;
-  line >> call.number >> std::hex;
-  for (std::size_t& argument : call.arguments) line >> argument;
-  return line ? call : SystemCall();
+BlockedCall system_call_of(const fs::path& thread) {
+  return {thread, status_line(thread / "syscall").c_str()};
 }
 
-bool is_pipe_of(const fs::path& thread, std::size_t file, ino_t pipe) {
+bool is_pipe_of(const fs::path& thread, int file, ino_t pipe) {
   std::error_code ended;
   return fs::read_symlink(thread / "fd" / std::to_string(file), ended) == link_to_pipe(pipe);
-}
-
-// Returns nothing if the thread has ended.
-template <typename Element>
-std::vector<Element> array_of_thread(const fs::path& thread, std::size_t address,
-                                     std::size_t count) {
-  std::vector<Element> elements(count);
-  std::ifstream memory(thread / "mem", std::ios::binary);
-  memory.seekg(static_cast<std::streamoff>(address));
-  memory.read(reinterpret_cast<char*>(elements.data()),
-              static_cast<std::streamsize>(count * sizeof(Element)));
-  return memory ? elements : std::vector<Element>();
-}
-
-// Only some architectures have the older form of each call.
-long newer_form_of(long number) {
-#ifdef SYS_poll
-  if (number == SYS_poll) return SYS_ppoll;
-  if (number == SYS_select) return SYS_pselect6;
-  if (number == SYS_epoll_wait) return SYS_epoll_pwait;
-#endif
-  return number;
-}
-
-std::vector<std::size_t> polled_descriptors(const fs::path& thread) {
-  const SystemCall call = system_call_of(thread);
-  const long number = newer_form_of(call.number);
-  const auto limited = [](std::size_t count) { return std::min<std::size_t>(count, FD_SETSIZE); };
-  std::vector<std::size_t> files;
-  if (number == SYS_ppoll) {
-    for (const pollfd& one :
-         array_of_thread<pollfd>(thread, call.arguments[0], limited(call.arguments[1]))) {
-      if ((one.events & POLLIN) != 0) files.push_back(static_cast<std::size_t>(one.fd));
-    }
-  } else if (number == SYS_pselect6) {
-    for (const fd_set& set : array_of_thread<fd_set>(thread, call.arguments[1], 1)) {
-      for (std::size_t file = 0; file < limited(call.arguments[0]); ++file) {
-        if (FD_ISSET(file, &set)) files.push_back(file);
-      }
-    }
-  } else if (number == SYS_epoll_pwait) {
-    std::ifstream watched(thread / "fdinfo" / std::to_string(call.arguments[0]));
-    for (std::string word; watched >> word;) {
-      if (std::size_t file = 0; word == "tfd:" && watched >> file) files.push_back(file);
-    }
-  }
-  return files;
 }
 
 }  // namespace
@@ -131,17 +73,18 @@ std::chrono::milliseconds processor_time_of_tree(pid_t root) {
 
 std::optional<PipeReader> find_pipe_reader(pid_t root, ino_t pipe) {
   for (const fs::path& thread : members_of_tree(root).threads) {
-    const SystemCall call = system_call_of(thread);
-    if (call.number != SYS_read || !is_pipe_of(thread, call.arguments[0], pipe)) continue;
+    const BlockedCall call = system_call_of(thread);
+    if (call.number() != SYS_read || !is_pipe_of(thread, call.transferring_descriptor(), pipe))
+      continue;
     std::error_code ended;
-    return PipeReader{fs::read_symlink(thread / "exe", ended).filename(), call.arguments[2]};
+    return PipeReader{fs::read_symlink(thread / "exe", ended).filename(), call.argument(2)};
   }
   return std::nullopt;
 }
 
 bool is_pipe_polled(pid_t root, ino_t pipe) {
   for (const fs::path& thread : members_of_tree(root).threads) {
-    for (const std::size_t file : polled_descriptors(thread)) {
+    for (const int file : system_call_of(thread).polled_descriptors(POLLIN)) {
       if (is_pipe_of(thread, file, pipe)) return true;
     }
   }

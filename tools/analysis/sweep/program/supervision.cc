@@ -170,6 +170,7 @@ class Supervision {
     end.duration = duration_cast<milliseconds>(clock_.now() - began_);
     end.real_duration = duration_cast<milliseconds>(std::chrono::steady_clock::now() - real_began_);
     end.is_time_exact = clock_.is_exact();
+    end.real_time_waits = clock_.real_time_waits();
     if (copy.running && !end.exit) copy.running->kill();
     copy.watch.reset();
     copy.is_over = true;

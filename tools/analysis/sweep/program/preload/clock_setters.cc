@@ -10,43 +10,39 @@
 namespace failsim::preload {
 namespace {
 
-int refuse_clock_change() {
-  errno = EPERM;
-  return -1;
-}
-
-bool is_clock_query(const timex& request) {
-  return request.modes == 0 || request.modes == ADJ_OFFSET_SS_READ;
+bool is_clock_query(const timex* request) {
+  return request == nullptr || request->modes == 0 || request->modes == ADJ_OFFSET_SS_READ;
 }
 
 }  // namespace
 
 FAILSIM_REPLACEMENT int clock_settime(clockid_t clock, const timespec* time) noexcept {
-  return is_attached() ? refuse_clock_change() : FAILSIM_ORIGINAL(clock_settime)(clock, time);
+  return is_attached() ? fail_with(EPERM) : FAILSIM_ORIGINAL(clock_settime)(clock, time);
 }
 
 FAILSIM_REPLACEMENT int settimeofday(const timeval* time, const struct timezone* zone) noexcept {
-  return is_attached() ? refuse_clock_change() : FAILSIM_ORIGINAL(settimeofday)(time, zone);
+  return is_attached() ? fail_with(EPERM) : FAILSIM_ORIGINAL(settimeofday)(time, zone);
 }
 
 // Since glibc 2.31, only programs that were linked earlier can find the original.
 FAILSIM_REPLACEMENT int stime(const time_t* seconds) noexcept {
+  if (is_null(seconds)) return fail_with(EINVAL);
   const timespec time = {*seconds, 0};
   return clock_settime(CLOCK_REALTIME, &time);
 }
 
 FAILSIM_REPLACEMENT int adjtime(const timeval* change, timeval* remaining) noexcept {
-  if (is_attached() && change != nullptr) return refuse_clock_change();
+  if (is_attached() && change != nullptr) return fail_with(EPERM);
   return FAILSIM_ORIGINAL(adjtime)(change, remaining);
 }
 
 FAILSIM_REPLACEMENT int clock_adjtime(clockid_t clock, timex* request) noexcept {
-  if (is_attached() && !is_clock_query(*request)) return refuse_clock_change();
+  if (is_attached() && !is_clock_query(request)) return fail_with(EPERM);
   return FAILSIM_ORIGINAL(clock_adjtime)(clock, request);
 }
 
 FAILSIM_REPLACEMENT int adjtimex(timex* request) noexcept {
-  if (is_attached() && !is_clock_query(*request)) return refuse_clock_change();
+  if (is_attached() && !is_clock_query(request)) return fail_with(EPERM);
   return FAILSIM_ORIGINAL(adjtimex)(request);
 }
 

@@ -5,9 +5,10 @@
 #include <pthread.h>
 #include <semaphore.h>
 #include <sys/syscall.h>
+#include <threads.h>
 #include <unistd.h>
 
-#include "tools/analysis/sweep/program/preload/dotnet.h"
+#include "tools/analysis/sweep/program/preload/runtimes.h"
 #include "tools/analysis/sweep/program/preload/timeout.h"
 
 namespace failsim::preload {
@@ -19,20 +20,9 @@ FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthrea
 
 namespace {
 
-// After this wait, a thread of Python takes the interpreter's lock from one that is computing.
-constexpr Nanoseconds kPythonSwitchInterval = 5 * kMillisecond;
-
-int wait_for_semaphore(sem_t* semaphore, Nanoseconds deadline) {
-  while (::sem_trywait(semaphore) != 0) {
-    if (now() >= deadline) {
-      errno = ETIMEDOUT;
-      return -1;
-    }
-    Timeout timeout(deadline);
-    const int result = FAILSIM_ORIGINAL(sem_timedwait)(semaphore, timeout.real_deadline());
-    if (result == 0 || (errno != ETIMEDOUT && !timeout.has_interrupted())) return result;
-  }
-  return 0;
+// A condition variable does not reveal its clock, but the size of a time shows which one it is.
+clockid_t likely_clock_of(const timespec& time) {
+  return nanoseconds_in(time) < time_on(CLOCK_REALTIME) / 2 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
 }
 
 // The spin locks of .NET back off with Sleep(1), which must take no virtual time. A thread that
@@ -66,15 +56,15 @@ class Backoff {
 
 thread_local Backoff backoff;
 
-int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const timespec& time,
-                       void* caller) {
+int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
+                       const timespec& time, void* caller) {
   const auto wait = [&](const timespec* real) {
     if (const auto original = FAILSIM_ORIGINAL(pthread_cond_clockwait))
       return original(condition, mutex, CLOCK_REALTIME, real);
     return FAILSIM_ORIGINAL(pthread_cond_timedwait, kConditionVersion)(condition, mutex, real);
   };
   const Nanoseconds deadline =
-      is_in_runtime(caller) ? runtime_deadline_at(time) : deadline_at(time);
+      is_in_dotnet(caller) ? runtime_deadline_at(time) : deadline_at(clock, time);
   const Nanoseconds left = deadline - now();
   const ThreadRole role = role_of_this_thread();
   if (left != kMillisecond || role == ThreadRole::kNotDotnet || role == ThreadRole::kTimers) {
@@ -82,13 +72,9 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const 
   } else if (backoff.is_free()) {
     return backoff.wait(mutex);
   }
-  // Python rounds its deadline to microseconds.
-  const bool is_switch = role == ThreadRole::kNotDotnet && left <= kPythonSwitchInterval &&
-                         left > kPythonSwitchInterval - kMicrosecond;
-  if (left <= 0 || is_switch || role == ThreadRole::kHousekeeping) {
-    const timespec real = as_timespec(real_now(CLOCK_REALTIME) + left);
-    return wait(&real);
-  }
+  // Python uses a condition variable only to take the interpreter's lock from a computing thread.
+  if (left <= 0 || is_in_python(caller) || role == ThreadRole::kHousekeeping)
+    return wait(ignored_timeout(real_now(CLOCK_REALTIME) + left));
   // An idle worker of the thread pool ends after a timeout, for which nobody waits.
   const bool is_idle = role == ThreadRole::kPoolWorker && left == 20 * kSecond;
   Timeout timeout(deadline, is_idle ? lockstep::Verb::kDeadline : lockstep::Verb::kSleep);
@@ -97,36 +83,34 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, const 
   return result == ETIMEDOUT && now() < deadline ? 0 : result;
 }
 
-long wait_for_futex(long word, long flags, long value, long bits, Nanoseconds deadline) {
-  while (now() < deadline) {
-    Timeout timeout(deadline);
-    const long result = FAILSIM_ORIGINAL(syscall)(
-        SYS_futex, word, FUTEX_WAIT_BITSET | FUTEX_CLOCK_REALTIME | (flags & FUTEX_PRIVATE_FLAG),
-        value, timeout.real_deadline(), nullptr, bits);
-    if (result == 0 || (errno != ETIMEDOUT && !timeout.has_interrupted())) return result;
-  }
-  errno = ETIMEDOUT;
-  return -1;
+int as_thread_result(int error) {
+  if (error == ETIMEDOUT) return thrd_timedout;
+  return error == 0 ? thrd_success : thrd_error;
 }
 
 }  // namespace
 
-FAILSIM_REPLACEMENT int sem_timedwait(sem_t* semaphore, const timespec* time) {
-  if (!is_attached() || !is_valid(time)) return FAILSIM_ORIGINAL(sem_timedwait)(semaphore, time);
-  return wait_for_semaphore(semaphore, deadline_at(*time));
-}
-
 FAILSIM_REPLACEMENT int sem_clockwait(sem_t* semaphore, clockid_t clock, const timespec* time) {
-  if (is_attached() || !is_valid(time)) return sem_timedwait(semaphore, time);
+  const auto call = [&](const timespec* real) {
+    return FAILSIM_ORIGINAL(sem_timedwait)(semaphore, real);
+  };
+  if (!is_clock_of_locks(clock)) return fail_with(EINVAL);
+  if (!is_valid(time)) return call(time);
+  if (is_attached())
+    return retry_until(deadline_at(clock, *time), &Timeout::real_deadline, ETIMEDOUT, call);
   const timespec real = on_real_wall_clock(clock, *time);
-  return sem_timedwait(semaphore, &real);
+  return call(&real);
 }
 
-// The .NET runtime calls this as it starts, before any timed wait.
+FAILSIM_REPLACEMENT int sem_timedwait(sem_t* semaphore, const timespec* time) {
+  return sem_clockwait(semaphore, CLOCK_REALTIME, time);
+}
+
+// .NET and Python call this as they start, before any timed wait.
 FAILSIM_REPLACEMENT int pthread_condattr_setclock(pthread_condattr_t* attributes,
                                                   clockid_t clock) noexcept {
   attach();
-  if (is_attached()) find_runtime();
+  if (is_attached()) find_runtimes();
   // Before glibc 2.30, a wait cannot choose its clock, so every condition gets that of a Timeout.
   if (is_attached() && clock == CLOCK_MONOTONIC &&
       FAILSIM_ORIGINAL(pthread_cond_clockwait) == nullptr)
@@ -138,32 +122,54 @@ FAILSIM_REPLACEMENT int pthread_cond_timedwait(pthread_cond_t* condition, pthrea
                                                const timespec* time) {
   if (!is_attached() || !is_valid(time))
     return FAILSIM_ORIGINAL(pthread_cond_timedwait, kConditionVersion)(condition, mutex, time);
-  return wait_for_condition(condition, mutex, *time, __builtin_return_address(0));
+  return wait_for_condition(condition, mutex, likely_clock_of(*time), *time,
+                            __builtin_return_address(0));
 }
 
 FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                                                clockid_t clock, const timespec* time) {
   const auto original = FAILSIM_ORIGINAL(pthread_cond_clockwait);
-  if (!is_attached() || !is_valid(time))
+  if (!is_attached() || !is_valid(time) || !is_clock_of_locks(clock))
     return original == nullptr ? ENOSYS : original(condition, mutex, clock, time);
-  return wait_for_condition(condition, mutex, *time, __builtin_return_address(0));
+  return wait_for_condition(condition, mutex, clock, *time, __builtin_return_address(0));
 }
 
-// The standard libraries of Rust and C++ pass times of the virtual clock to the kernel in this way.
+// The types of C11 are those of POSIX under other names.
+FAILSIM_REPLACEMENT int cnd_timedwait(cnd_t* condition, mtx_t* mutex, const timespec* time) {
+  return as_thread_result(pthread_cond_timedwait(reinterpret_cast<pthread_cond_t*>(condition),
+                                                 reinterpret_cast<pthread_mutex_t*>(mutex), time));
+}
+
+FAILSIM_REPLACEMENT int mtx_timedlock(mtx_t* mutex, const timespec* time) {
+  return as_thread_result(pthread_mutex_timedlock(reinterpret_cast<pthread_mutex_t*>(mutex), time));
+}
+
+// The standard libraries of Rust and C++ wait for a futex in this way.
 FAILSIM_REPLACEMENT long syscall(long number, ...) noexcept {
   long arguments[6];
   va_list list;
   va_start(list, number);
   for (long& argument : arguments) argument = va_arg(list, long);
   va_end(list);
-  const auto [word, flags, value, address, unused, bits] = arguments;
-  if (is_attached() && number == SYS_futex &&
-      (static_cast<int>(flags) & FUTEX_CMD_MASK) == FUTEX_WAIT_BITSET) {
-    // NOLINTNEXTLINE(performance-no-int-to-ptr): A system call takes addresses as numbers.
-    const auto* time = reinterpret_cast<const timespec*>(address);
-    if (is_valid(time)) return wait_for_futex(word, flags, value, bits, deadline_at(*time));
+  const auto call = [&](long operation, const timespec* time) {
+    return FAILSIM_ORIGINAL(syscall)(number, arguments[0], operation, arguments[2], time,
+                                     arguments[4], arguments[5]);
+  };
+  const long flags = arguments[1];
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): A system call takes addresses as numbers.
+  const auto* time = reinterpret_cast<const timespec*>(arguments[3]);
+  const int command = static_cast<int>(flags) & FUTEX_CMD_MASK;
+  if (!is_attached() || number != SYS_futex ||
+      (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET) || !is_valid(time))
+    return call(flags, time);
+  if (command == FUTEX_WAIT) {
+    return retry_until(deadline_after(*time), &Timeout::real_interval, ETIMEDOUT,
+                       [&](const timespec* real) { return call(flags, real); });
   }
-  return FAILSIM_ORIGINAL(syscall)(number, word, flags, value, address, unused, bits);
+  const clockid_t clock = (flags & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  return retry_until(
+      deadline_at(clock, *time), &Timeout::real_deadline, ETIMEDOUT,
+      [&](const timespec* real) { return call(flags | FUTEX_CLOCK_REALTIME, real); });
 }
 
 }  // namespace failsim::preload

@@ -11,13 +11,14 @@ namespace {
 template <typename Function, typename... Arguments>
 int acquire_until(clockid_t clock, const timespec* time, Function original,
                   Arguments... arguments) {
+  if (!is_clock_of_locks(clock)) return EINVAL;
   if (!is_valid(time)) return original(arguments..., time);
   if (!is_attached()) {
     const timespec real = on_real_wall_clock(clock, *time);
     return original(arguments..., &real);
   }
   constexpr timespec kPast = {};
-  const Nanoseconds deadline = deadline_at(*time);
+  const Nanoseconds deadline = deadline_at(clock, *time);
   int result = original(arguments..., &kPast);
   while (result == ETIMEDOUT && now() < deadline)
     result = original(arguments..., Timeout(deadline).real_deadline());

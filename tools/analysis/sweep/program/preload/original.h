@@ -5,6 +5,7 @@
 #pragma once
 
 #include <atomic>
+#include <cerrno>
 
 #include <dlfcn.h>
 
@@ -22,6 +23,17 @@ namespace failsim::preload {
 
 inline constexpr char kConditionVersion[] = "GLIBC_2.3.2";
 inline constexpr char kTimerVersion[] = "GLIBC_2.3.3";
+
+// The C library declares many arguments as not null, although the kernel accepts or rejects null.
+// The compiler refuses to compare such an argument directly.
+inline bool is_null(const void* argument) {
+  return argument == nullptr;
+}
+
+inline int fail_with(int error) {
+  errno = error;
+  return -1;
+}
 
 class Original {
  public:

@@ -1,5 +1,6 @@
 // Keeps time from skipping while the program waits for something outside the simulation: for the
-// answer to a prompt, or for a server that is not the cluster. Its timeouts would expire at once.
+// answer to a prompt, or for the peer of a socket. Its timeouts would expire at once. The backend
+// decides which peers are outside (tools/backend/virtual/program_descriptors.h).
 #include <cstdlib>
 #include <cstring>
 
@@ -14,53 +15,31 @@
 namespace failsim::preload {
 namespace {
 
-struct ForeignConnection {
-  std::atomic<pid_t> process;  // It is 0 if the descriptor is no such connection.
-  int wait;
-};
-
-constexpr int kMostDescriptors = 4096;
-
-ForeignConnection foreign_connections[kMostDescriptors];
-// The WinRM gateway and this process listen on these ports.
-std::atomic<bool> is_own_port[UINT16_MAX + 1];
 ino_t prompt_pipe = 0;
+unsigned long gateway_port = 0;
 
 __attribute__((constructor)) void read_variables() {
   if (const char* inode = std::getenv(kPromptPipeVariable))
     prompt_pipe = std::strtoull(inode, nullptr, 10);
   const char* const gateway = std::getenv("FAILSIM_WINRM_URL");
-  if (const char* colon = gateway == nullptr ? nullptr : std::strrchr(gateway, ':')) {
-    const unsigned long port = std::strtoul(colon + 1, nullptr, 10);
-    if (port <= UINT16_MAX) is_own_port[port] = true;
-  }
+  if (const char* colon = gateway == nullptr ? nullptr : std::strrchr(gateway, ':'))
+    gateway_port = std::strtoul(colon + 1, nullptr, 10);
 }
 
-bool is_internet(const sockaddr* address) {
-  return address->sa_family == AF_INET || address->sa_family == AF_INET6;
-}
-
-// Both families have the port in the same place.
-std::uint16_t port_of(const sockaddr* address) {
-  return ntohs(reinterpret_cast<const sockaddr_in*>(address)->sin_port);
-}
-
-// Clusters have loopback addresses outside 127.0.0.0/16.
-bool is_cluster(const sockaddr* address) {
-  in_addr_t number = reinterpret_cast<const sockaddr_in*>(address)->sin_addr.s_addr;
+// Clusters have loopback addresses outside 127.0.0.0/16. The WinRM gateway has a port of its own.
+bool is_cluster(const sockaddr* address, socklen_t size) {
+  if (size < sizeof(sockaddr_in)) return false;
+  const auto* const narrow = reinterpret_cast<const sockaddr_in*>(address);
+  in_addr_t number = narrow->sin_addr.s_addr;
   if (address->sa_family == AF_INET6) {
     const in6_addr& wide = reinterpret_cast<const sockaddr_in6*>(address)->sin6_addr;
-    if (!IN6_IS_ADDR_V4MAPPED(&wide)) return false;
-    number = wide.s6_addr32[3];
+    number = IN6_IS_ADDR_V4MAPPED(&wide) ? wide.s6_addr32[3] : 0;
+  } else if (address->sa_family != AF_INET) {
+    return false;
   }
   const std::uint32_t network = ntohl(number) >> 16;
-  return network >> 8 == IN_LOOPBACKNET && (network & 0xff) != 0;
-}
-
-bool is_stream(int socket) {
-  int type = 0;
-  socklen_t size = sizeof type;
-  return ::getsockopt(socket, SOL_SOCKET, SO_TYPE, &type, &size) == 0 && type == SOCK_STREAM;
+  return ntohs(narrow->sin_port) == gateway_port ||
+         (network >> 8 == IN_LOOPBACKNET && (network & 0xff) != 0);
 }
 
 bool is_prompt(int file) {
@@ -69,41 +48,62 @@ bool is_prompt(int file) {
          S_ISFIFO(status.st_mode) && status.st_ino == prompt_pipe;
 }
 
-}  // namespace
-
-FAILSIM_REPLACEMENT int listen(int socket, int backlog) noexcept {
-  const int result = FAILSIM_ORIGINAL(listen)(socket, backlog);
-  sockaddr_storage storage = {};
-  auto* const address = reinterpret_cast<sockaddr*>(&storage);
-  socklen_t size = sizeof storage;
-  if (result == 0 && ::getsockname(socket, address, &size) == 0 && is_internet(address))
-    is_own_port[port_of(address)] = true;
+// Reports the socket unless the call that returned `result` has failed.
+template <typename Result>
+Result reported(Result result, lockstep::Verb verb, int socket, const void* peer = nullptr,
+                socklen_t size = 0) {
+  const auto* const address = static_cast<const sockaddr*>(peer);
+  if (is_attached() && (result >= 0 || errno == EINPROGRESS) && !is_cluster(address, size))
+    report_descriptor({.verb = verb}, socket, address, size);
   return result;
 }
 
-FAILSIM_REPLACEMENT int connect(int socket, const sockaddr* address, socklen_t size) {
-  if (is_attached() && size >= sizeof(sockaddr_in) && is_internet(address) &&
-      !is_cluster(address) && !is_own_port[port_of(address)] && is_stream(socket) &&
-      socket < kMostDescriptors && foreign_connections[socket].process != ::getpid()) {
-    foreign_connections[socket].wait = begin_wait(lockstep::Verb::kRealTime, now());
-    foreign_connections[socket].process = ::getpid();
-  }
-  return FAILSIM_ORIGINAL(connect)(socket, address, size);
+}  // namespace
+
+FAILSIM_REPLACEMENT int bind(int socket, const sockaddr* address, socklen_t size) noexcept {
+  return reported(FAILSIM_ORIGINAL(bind)(socket, address, size), lockstep::Verb::kBound, socket);
 }
 
-FAILSIM_REPLACEMENT int close(int file) {
-  if (file >= 0 && file < kMostDescriptors) {
-    ForeignConnection& connection = foreign_connections[file];
-    if (connection.process != 0 && connection.process == ::getpid()) {
-      connection.process = 0;
-      end_wait(connection.wait);
-    }
-  }
-  return FAILSIM_ORIGINAL(close)(file);
+FAILSIM_REPLACEMENT int listen(int socket, int backlog) noexcept {
+  return reported(FAILSIM_ORIGINAL(listen)(socket, backlog), lockstep::Verb::kBound, socket);
+}
+
+FAILSIM_REPLACEMENT int connect(int socket, const sockaddr* address, socklen_t size) {
+  return reported(FAILSIM_ORIGINAL(connect)(socket, address, size), lockstep::Verb::kConnected,
+                  socket, address, size);
+}
+
+FAILSIM_REPLACEMENT int accept4(int listener, sockaddr* address, socklen_t* size, int flags) {
+  const int socket = FAILSIM_ORIGINAL(accept4)(listener, address, size, flags);
+  return reported(socket, lockstep::Verb::kConnected, socket);
+}
+
+FAILSIM_REPLACEMENT int accept(int listener, sockaddr* address, socklen_t* size) {
+  return accept4(listener, address, size, 0);
+}
+
+FAILSIM_REPLACEMENT ssize_t sendto(int socket, const void* data, std::size_t bytes, int flags,
+                                   const sockaddr* address, socklen_t size) {
+  const ssize_t sent = FAILSIM_ORIGINAL(sendto)(socket, data, bytes, flags, address, size);
+  if (address == nullptr) return sent;
+  return reported(sent, lockstep::Verb::kConnected, socket, address, size);
+}
+
+FAILSIM_REPLACEMENT ssize_t sendmsg(int socket, const msghdr* packet, int flags) {
+  const ssize_t sent = FAILSIM_ORIGINAL(sendmsg)(socket, packet, flags);
+  if (sent < 0 || packet->msg_name == nullptr) return sent;
+  return reported(sent, lockstep::Verb::kConnected, socket, packet->msg_name, packet->msg_namelen);
+}
+
+FAILSIM_REPLACEMENT int setsockopt(int socket, int level, int option, const void* value,
+                                   socklen_t size) noexcept {
+  const int result = FAILSIM_ORIGINAL(setsockopt)(socket, level, option, value, size);
+  if (level != SOL_SOCKET || (option != SO_RCVTIMEO && option != SO_SNDTIMEO)) return result;
+  return reported(result, lockstep::Verb::kSocketTimeout, socket);
 }
 
 FAILSIM_REPLACEMENT ssize_t read(int file, void* buffer, std::size_t size) {
-  const int turn = is_prompt(file) ? begin_wait(lockstep::Verb::kTurn, now()) : -1;
+  const int turn = is_prompt(file) ? begin_wait(message_at(lockstep::Verb::kTurn, now())) : -1;
   const ssize_t got = FAILSIM_ORIGINAL(read)(file, buffer, size);
   end_wait(turn);
   return got;

@@ -11,6 +11,7 @@
 #include <ctime>
 
 #include <fcntl.h>
+#include <sys/socket.h>
 #include <sys/time.h>
 
 #include "tools/analysis/sweep/program/preload/original.h"
@@ -37,19 +38,33 @@ void attach();
 bool is_attached();
 // Returns false for the clocks that count processor time.
 bool is_virtual(clockid_t clock);
+// Timed locks support only these two clocks.
+inline bool is_clock_of_locks(clockid_t clock) {
+  return clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC;
+}
 // All deadlines in the library are on this clock.
 Nanoseconds now();
 Nanoseconds time_on(clockid_t clock);
-// Converts a time of any virtual clock. Its size shows which clock that is.
-Nanoseconds deadline_at(const timespec& time);
+Nanoseconds deadline_at(clockid_t clock, const timespec& time);
+Nanoseconds deadline_after(const timespec& duration);
 Nanoseconds real_now(clockid_t clock = CLOCK_MONOTONIC);
 // Converts a time of a real clock to the real CLOCK_REALTIME.
 timespec on_real_wall_clock(clockid_t clock, const timespec& time);
 
+// Returns a message of a program about this time of the library's clock.
+lockstep::Message message_at(lockstep::Verb verb, Nanoseconds deadline);
+
+// The following functions preserve errno, and are no cancellation points.
+
 // Opens a connection to the backend and sends the message. If `signal` is not 0, the kernel sends
-// it to `owner` when the reply comes or the cluster is reset. Returns -1 if that fails.
-int begin_wait(lockstep::Verb verb, Nanoseconds deadline, int signal = 0, f_owner_ex owner = {});
-// Cancels the wait, also if a child has inherited the connection. It preserves errno.
+// it to this thread when the reply comes or the cluster is reset. Returns -1 if that fails.
+int begin_wait(const lockstep::Message& message, int signal = 0);
+// Sends a message whose reply comes at once. Returns false if the backend cannot be reached.
+bool ask_backend(const lockstep::Message& message, lockstep::Reply& reply);
+// Sends the message with a copy of the descriptor, and with the address if there is one.
+void report_descriptor(lockstep::Message message, int file, const sockaddr* address = nullptr,
+                       socklen_t size = 0);
+// Cancels the wait, also if a child has inherited the connection.
 void end_wait(int connection);
 
 }  // namespace failsim::preload

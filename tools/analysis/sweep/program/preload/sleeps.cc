@@ -1,13 +1,15 @@
-// Replaces the functions that sleep, or that wait for descriptors or children.
+// Replaces the functions that sleep, or that wait for descriptors.
 #include <cstring>
 
 #include <poll.h>
 #include <sys/epoll.h>
 #include <sys/select.h>
-#include <sys/wait.h>
+#include <sys/syscall.h>
+#include <threads.h>
 #include <unistd.h>
 
-#include "tools/analysis/sweep/program/preload/dotnet.h"
+#include "tools/analysis/sweep/program/preload/polling.h"
+#include "tools/analysis/sweep/program/preload/runtimes.h"
 #include "tools/analysis/sweep/program/preload/timeout.h"
 
 namespace failsim::preload {
@@ -17,14 +19,16 @@ bool is_timed(const timespec* duration) {
   return is_attached() && is_valid(duration) && nanoseconds_in(*duration) > 0;
 }
 
-Nanoseconds deadline_after(const timespec& duration) {
-  return now() + nanoseconds_in(duration);
+// Takes the result of a call that the library has left to the kernel.
+int counted(int ready) {
+  if (ready == 0) count_poll();
+  return ready;
 }
 
 int sleep_for(const timespec& duration, timespec* left, void* caller) {
-  if (is_in_runtime(caller)) {
+  if (is_in_dotnet(caller)) {
     if (nanoseconds_in(duration) > 20 * kMillisecond)
-      return FAILSIM_ORIGINAL(nanosleep)(&duration, left);
+      return FAILSIM_ORIGINAL(nanosleep)(ignored_timeout(nanoseconds_in(duration)), left);
     yield_for(nanoseconds_in(duration));
     return 0;
   }
@@ -61,10 +65,18 @@ FAILSIM_REPLACEMENT int nanosleep(const timespec* duration, timespec* left) {
 
 FAILSIM_REPLACEMENT int clock_nanosleep(clockid_t clock, int flags, const timespec* time,
                                         timespec* left) {
-  if (!is_virtual(clock) || !is_valid(time))
+  const bool can_sleep = clock != CLOCK_MONOTONIC_RAW && clock != CLOCK_MONOTONIC_COARSE &&
+                         clock != CLOCK_REALTIME_COARSE;
+  if (!is_virtual(clock) || !can_sleep || !is_valid(time))
     return FAILSIM_ORIGINAL(clock_nanosleep)(clock, flags, time, left);
-  if ((flags & TIMER_ABSTIME) != 0) return sleep_until(deadline_at(*time)) ? 0 : EINTR;
+  if ((flags & TIMER_ABSTIME) != 0) return sleep_until(deadline_at(clock, *time)) ? 0 : EINTR;
   return sleep_for(*time, left, __builtin_return_address(0)) == 0 ? 0 : EINTR;
+}
+
+FAILSIM_REPLACEMENT int thrd_sleep(const timespec* duration, timespec* left) {
+  const int error = clock_nanosleep(CLOCK_REALTIME, 0, duration, left);
+  if (error == EINTR) return -1;
+  return error == 0 ? 0 : -2;
 }
 
 FAILSIM_REPLACEMENT int usleep(useconds_t duration) {
@@ -92,12 +104,17 @@ FAILSIM_REPLACEMENT int ppoll(pollfd* files, nfds_t count, const timespec* durat
     return FAILSIM_ORIGINAL(ppoll)(files, count, real, during);
   };
   return is_timed(duration) ? poll_until(deadline_after(*duration), mask, call)
-                            : call(duration, mask);
+                            : counted(call(duration, mask));
 }
 
 FAILSIM_REPLACEMENT int poll(pollfd* files, nfds_t count, int milliseconds) {
-  if (!is_attached() || milliseconds <= 0 || is_in_runtime(__builtin_return_address(0)))
-    return FAILSIM_ORIGINAL(poll)(files, count, milliseconds);
+  if (!is_attached() || milliseconds <= 0)
+    return counted(FAILSIM_ORIGINAL(poll)(files, count, milliseconds));
+  // The C library's ppoll() would give the kernel a copy of the timeout.
+  if (is_in_dotnet(__builtin_return_address(0))) {
+    return static_cast<int>(FAILSIM_ORIGINAL(syscall)(
+        SYS_ppoll, files, count, ignored_timeout(milliseconds * kMillisecond), nullptr, 0));
+  }
   const timespec duration = as_timespec(milliseconds * kMillisecond);
   return ppoll(files, count, &duration, nullptr);
 }
@@ -120,7 +137,7 @@ FAILSIM_REPLACEMENT int pselect(int count, fd_set* reads, fd_set* writes, fd_set
                                 const timespec* duration, const sigset_t* mask) {
   const auto original = FAILSIM_ORIGINAL(pselect);
   if (!is_timed(duration) || count < 0 || count > FD_SETSIZE)
-    return original(count, reads, writes, errors, duration, mask);
+    return counted(original(count, reads, writes, errors, duration, mask));
   const SavedSet sets[] = {{reads, count}, {writes, count}, {errors, count}};
   const auto call = [&](const timespec* real, const sigset_t* during) {
     return original(count, sets[0].restored(), sets[1].restored(), sets[2].restored(), real,
@@ -131,9 +148,10 @@ FAILSIM_REPLACEMENT int pselect(int count, fd_set* reads, fd_set* writes, fd_set
 
 FAILSIM_REPLACEMENT int select(int count, fd_set* reads, fd_set* writes, fd_set* errors,
                                timeval* left) {
-  const timespec duration = left == nullptr ? timespec{} : as_timespec(nanoseconds_in(*left));
-  if (left == nullptr || !is_timed(&duration))
-    return FAILSIM_ORIGINAL(select)(count, reads, writes, errors, left);
+  const bool has_limit = left != nullptr && left->tv_sec >= 0 && left->tv_usec >= 0;
+  const timespec duration = has_limit ? as_timespec(nanoseconds_in(*left)) : timespec{};
+  if (!has_limit || !is_timed(&duration))
+    return counted(FAILSIM_ORIGINAL(select)(count, reads, writes, errors, left));
   const Nanoseconds deadline = deadline_after(duration);
   const int ready = pselect(count, reads, writes, errors, &duration, nullptr);
   *left = as_timeval(deadline - now());
@@ -143,7 +161,8 @@ FAILSIM_REPLACEMENT int select(int count, fd_set* reads, fd_set* writes, fd_set*
 FAILSIM_REPLACEMENT int epoll_pwait(int set, epoll_event* events, int most, int milliseconds,
                                     const sigset_t* mask) {
   const auto original = FAILSIM_ORIGINAL(epoll_pwait);
-  if (!is_attached() || milliseconds <= 0) return original(set, events, most, milliseconds, mask);
+  if (!is_attached() || milliseconds <= 0)
+    return counted(original(set, events, most, milliseconds, mask));
   const auto call = [&](const timespec* real, const sigset_t* during) {
     const Nanoseconds limit = real == nullptr ? -1 : nanoseconds_in(*real) / kMillisecond;
     return original(set, events, most, static_cast<int>(limit), during);
@@ -154,34 +173,16 @@ FAILSIM_REPLACEMENT int epoll_pwait(int set, epoll_event* events, int most, int 
 FAILSIM_REPLACEMENT int epoll_pwait2(int set, epoll_event* events, int most,
                                      const timespec* duration, const sigset_t* mask) {
   const auto original = FAILSIM_ORIGINAL(epoll_pwait2);
-  if (original == nullptr) {
-    errno = ENOSYS;
-    return -1;
-  }
+  if (original == nullptr) return fail_with(ENOSYS);
   const auto call = [&](const timespec* real, const sigset_t* during) {
     return original(set, events, most, real, during);
   };
   return is_timed(duration) ? poll_until(deadline_after(*duration), mask, call)
-                            : call(duration, mask);
+                            : counted(call(duration, mask));
 }
 
 FAILSIM_REPLACEMENT int epoll_wait(int set, epoll_event* events, int most, int milliseconds) {
   return epoll_pwait(set, events, most, milliseconds, nullptr);
-}
-
-// Python polls a child that has a timeout, and sleeps if the child has not ended. That must not
-// depend on which of the two the kernel runs first, so the child first runs until it blocks.
-FAILSIM_REPLACEMENT pid_t waitpid(pid_t child, int* status, int options) {
-  const auto original = FAILSIM_ORIGINAL(waitpid);
-  const pid_t ended = original(child, status, options);
-  if (ended != 0 || child <= 0 || !is_attached() || role_of_this_thread() != ThreadRole::kNotDotnet)
-    return ended;
-  {
-    constexpr timespec kMostRealTime = {1, 0};
-    Timeout all_blocked(now());
-    FAILSIM_ORIGINAL(ppoll)(nullptr, 0, &kMostRealTime, all_blocked.mask(nullptr));
-  }
-  return original(child, status, options);
 }
 
 }  // namespace failsim::preload

@@ -2,8 +2,13 @@
 
 #include <poll.h>
 #include <sched.h>
-#include <sys/syscall.h>
-#include <unistd.h>
+
+// These register a function that runs if the thread is canceled or leaves the frame by longjmp().
+// A destructor would need the C++ library for that, and would miss the jump.
+// NOLINTBEGIN(clang-diagnostic-reserved-identifier, readability-identifier-naming): glibc has them.
+extern "C" void _pthread_cleanup_push(_pthread_cleanup_buffer*, void (*)(void*), void*) noexcept;
+extern "C" void _pthread_cleanup_pop(_pthread_cleanup_buffer*, int runs_function) noexcept;
+// NOLINTEND(clang-diagnostic-reserved-identifier, readability-identifier-naming)
 
 namespace failsim::preload {
 namespace {
@@ -11,19 +16,24 @@ namespace {
 // The backend cannot be reached during a reset, so the caller tries again after this time.
 constexpr timespec kReconnectAfter = {0, 5 * kMillisecond};
 
-thread_local timespec futex_deadline;
+thread_local lockstep::IgnoredTimeout real_limit;
 thread_local volatile std::sig_atomic_t is_woken;
+
+void wake(int /*signal*/) {
+  is_woken = 1;
+  real_limit.time = {};
+}
+
+}  // namespace
 
 int wake_signal() {
   return SIGRTMAX - 2;
 }
 
-void wake(int /*signal*/) {
-  is_woken = 1;
-  futex_deadline = {};
+const timespec* ignored_timeout(Nanoseconds time) {
+  real_limit.time = as_timespec(time);
+  return &real_limit.time;
 }
-
-}  // namespace
 
 Timeout::Timeout(Nanoseconds deadline, lockstep::Verb verb) {
   struct sigaction action = {};
@@ -34,12 +44,19 @@ Timeout::Timeout(Nanoseconds deadline, lockstep::Verb verb) {
   sigfillset(&mask_during_);
   ::pthread_sigmask(SIG_BLOCK, &mask_during_, &mask_before_);
   is_woken = 0;
-  const auto thread = static_cast<pid_t>(FAILSIM_ORIGINAL(syscall)(SYS_gettid));
-  connection_ = begin_wait(verb, deadline, wake_signal(), {F_OWNER_TID, thread});
+  connection_ = begin_wait(message_at(verb, deadline), wake_signal());
+  _pthread_cleanup_push(
+      &cleanup_, [](void* connection) { end_wait(*static_cast<int*>(connection)); }, &connection_);
 }
 
 Timeout::~Timeout() {
-  end_wait(connection_);
+  sigset_t all;
+  sigfillset(&all);
+  ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
+  _pthread_cleanup_pop(&cleanup_, 1);
+  // A program that blocks every signal must not find the library's own signal pending.
+  if (sigismember(&mask_before_, wake_signal()) == 1)
+    ::pthread_sigmask(SIG_SETMASK, mask(nullptr), nullptr);
   ::pthread_sigmask(SIG_SETMASK, &mask_before_, nullptr);
 }
 
@@ -54,10 +71,18 @@ const timespec* Timeout::real_duration() const {
 }
 
 const timespec* Timeout::real_deadline() {
-  futex_deadline = as_timespec(
-      connection_ < 0 ? real_now(CLOCK_REALTIME) + nanoseconds_in(kReconnectAfter) : kLongest);
+  return unblock_with(connection_ < 0 ? real_now(CLOCK_REALTIME) + nanoseconds_in(kReconnectAfter)
+                                      : kLongest);
+}
+
+const timespec* Timeout::real_interval() {
+  return unblock_with(connection_ < 0 ? nanoseconds_in(kReconnectAfter) : kLongest);
+}
+
+const timespec* Timeout::unblock_with(Nanoseconds limit) {
+  const timespec* const time = ignored_timeout(limit);
   ::pthread_sigmask(SIG_SETMASK, mask(nullptr), nullptr);
-  return &futex_deadline;
+  return time;
 }
 
 bool Timeout::has_interrupted() const {

@@ -1,10 +1,18 @@
-// Replaces the timers that send a signal, such as that of the command `timeout`.
+// Replaces the timers of POSIX, such as that of the command `timeout`, and the timer descriptors.
+//
+// A timer that expires once and signals the process is virtual, and so is one that notifies nobody.
+// The kernel keeps every other timer, and virtual time follows real time while that is armed.
 #include <algorithm>
 #include <csignal>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
 #include <iterator>
+#include <utility>
 
 #include <pthread.h>
 #include <sched.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include "tools/analysis/sweep/program/preload/shared_clock.h"
@@ -12,18 +20,23 @@
 namespace failsim::preload {
 namespace {
 
+// The program's clock lags behind real time by less than this.
+constexpr Nanoseconds kLagBehindKernel = 20 * kMillisecond;
+
 struct Timer {
   bool is_created = false;
-  int signal = SIGALRM;
   timer_t id = {};
+  clockid_t clock = 0;
+  int notification = SIGEV_SIGNAL;
+  int signal = 0;
   sigval value = {};
-  Nanoseconds deadline = 0;  // It is 0 unless the timer is armed.
+  Nanoseconds deadline = 0;  // It is 0 unless the timer is armed in virtual time.
   Nanoseconds interval = 0;
-  int connection = -1;
+  int connection = 0;
 };
 
-// The first timer is that of alarm() and setitimer(). Timers that do not fit keep real time.
-Timer timers[32];
+Timer timers[1024];
+Timer* timers_end = timers;  // No later element has ever been used.
 std::atomic_flag are_timers_locked;
 
 // A signal's handler may take this lock, too.
@@ -46,131 +59,139 @@ class TimersLock {
   sigset_t mask_before_;
 };
 
-void fire_due_timers(int signal);
-
-void arm(Timer& timer, Nanoseconds deadline) {
-  end_wait(timer.connection);
-  timer.connection = -1;
-  timer.deadline = deadline;
-  if (deadline == 0) return;
-  const int signal = SIGRTMAX - 3;
-  struct sigaction action = {};
-  action.sa_handler = fire_due_timers;
-  // A blocked call must be interrupted exactly if the timer's own signal would interrupt it.
-  struct sigaction own = {};
-  ::sigaction(timer.signal, nullptr, &own);
-  action.sa_flags = own.sa_flags & SA_RESTART;
-  // The program's handler runs after this one, because it might never return.
-  sigfillset(&action.sa_mask);
-  ::sigaction(signal, &action, nullptr);
-  timer.connection =
-      begin_wait(lockstep::Verb::kSleep, deadline, signal, {F_OWNER_PID, ::getpid()});
-}
-
-void fire_due_timers(int /*signal*/) {
-  const int error = errno;
-  const TimersLock lock;
-  for (Timer& timer : timers) {
-    if (timer.deadline == 0 || timer.deadline > now()) continue;
-    ::sigqueue(::getpid(), timer.signal, timer.value);
-    arm(timer, timer.interval == 0 ? 0 : now() + timer.interval);
-  }
-  errno = error;
-}
-
-Nanoseconds time_left(const Timer& timer) {
-  return timer.deadline == 0 ? 0 : std::max(timer.deadline - now(), kMicrosecond);
-}
-
 Timer* find_timer(timer_t id) {
-  for (Timer& timer : timers) {
-    if (timer.is_created && timer.id == id) return &timer;
-  }
-  return nullptr;
+  Timer* const timer = std::find_if(
+      timers, timers_end, [&](const Timer& one) { return one.is_created && one.id == id; });
+  return timer == timers_end ? nullptr : timer;
 }
 
 __attribute__((constructor)) void forget_timers_in_children() {
   ::pthread_atfork(nullptr, nullptr, [] {
     are_timers_locked.clear();
-    for (Timer& timer : timers) {
-      if (timer.connection >= 0) ::close(timer.connection);
-      timer = {};
+    while (timers_end != timers) {
+      if ((--timers_end)->is_created && timers_end->connection >= 0)
+        ::close(timers_end->connection);
     }
   });
 }
 
+int read_timer(const Timer* timer, timer_t id, itimerspec* setting) {
+  if (timer == nullptr || timer->deadline == 0 || setting == nullptr)
+    return FAILSIM_ORIGINAL(timer_gettime, kTimerVersion)(id, setting);
+  Nanoseconds left = timer->deadline - now();
+  if (left <= 0 && timer->interval != 0) left = timer->interval + left % timer->interval;
+  *setting = {as_timespec(timer->interval), as_timespec(left)};
+  return 0;
+}
+
+bool is_valid_setting(const itimerspec* setting) {
+  return setting != nullptr && is_valid(&setting->it_value) && is_valid(&setting->it_interval);
+}
+
+// Returns the setting with a delay in place of a time of the virtual clock.
+itimerspec relative_setting(clockid_t clock, bool is_absolute, itimerspec setting) {
+  if (is_absolute && nanoseconds_in(setting.it_value) != 0)
+    setting.it_value =
+        as_timespec(std::max<Nanoseconds>(deadline_at(clock, setting.it_value) - now(), 1));
+  return setting;
+}
+
+// Returns the message that lasts as long as a timer of the kernel with this relative setting.
+lockstep::Message message_for_kernel_timer(lockstep::Verb verb, const itimerspec& setting) {
+  if (nanoseconds_in(setting.it_value) == 0) return message_at(verb, now());
+  const bool is_periodic = nanoseconds_in(setting.it_interval) != 0;
+  return message_at(verb,
+                    is_periodic ? kLongest : deadline_after(setting.it_value) + kLagBehindKernel);
+}
+
+// Returns -1 if the descriptor is no timer. Only /proc reveals the clock.
+clockid_t clock_of_timerfd(int file) {
+  constexpr char kKey[] = "clockid:";
+  char text[256] = {};
+  std::snprintf(text, sizeof text, "/proc/thread-self/fdinfo/%d", file);
+  const int description = ::open(text, O_RDONLY | O_CLOEXEC);
+  if (description < 0) return -1;
+  const bool is_read = ::pread(description, text, sizeof text - 1, 0) > 0;
+  ::close(description);
+  const char* const line = is_read ? std::strstr(text, kKey) : nullptr;
+  return line == nullptr ? -1
+                         : static_cast<clockid_t>(std::strtol(line + sizeof kKey, nullptr, 10));
+}
+
 }  // namespace
-
-FAILSIM_REPLACEMENT int getitimer(int which, itimerval* setting) noexcept {
-  if (!is_attached() || which != ITIMER_REAL) return FAILSIM_ORIGINAL(getitimer)(which, setting);
-  const TimersLock lock;
-  *setting = {as_timeval(timers[0].interval), as_timeval(time_left(timers[0]))};
-  return 0;
-}
-
-FAILSIM_REPLACEMENT int setitimer(int which, const itimerval* setting, itimerval* before) noexcept {
-  if (!is_attached() || which != ITIMER_REAL)
-    return FAILSIM_ORIGINAL(setitimer)(which, setting, before);
-  const itimerval wanted = setting == nullptr ? itimerval{} : *setting;
-  if (before != nullptr) getitimer(which, before);
-  const TimersLock lock;
-  const Nanoseconds delay = nanoseconds_in(wanted.it_value);
-  timers[0].interval = nanoseconds_in(wanted.it_interval);
-  arm(timers[0], delay == 0 ? 0 : now() + delay);
-  return 0;
-}
-
-FAILSIM_REPLACEMENT unsigned alarm(unsigned seconds) noexcept {
-  const itimerval setting = {{}, {seconds, 0}};
-  itimerval before = {};
-  setitimer(ITIMER_REAL, &setting, &before);
-  return static_cast<unsigned>((nanoseconds_in(before.it_value) + kSecond - 1) / kSecond);
-}
 
 FAILSIM_REPLACEMENT int timer_create(clockid_t clock, sigevent* event, timer_t* id) noexcept {
   const int result = FAILSIM_ORIGINAL(timer_create, kTimerVersion)(clock, event, id);
-  if (result != 0 || !is_virtual(clock) ||
-      (event != nullptr && event->sigev_notify != SIGEV_SIGNAL))
-    return result;
+  if (result != 0 || !is_virtual(clock)) return result;
   const TimersLock lock;
-  Timer* const unused = std::find_if(timers + 1, std::end(timers),
-                                     [](const Timer& timer) { return !timer.is_created; });
-  if (unused == std::end(timers)) return 0;
-  *unused = event == nullptr ? Timer{true, SIGALRM, *id}
-                             : Timer{true, event->sigev_signo, *id, event->sigev_value};
+  Timer* const timer =
+      std::find_if(timers, timers_end, [](const Timer& one) { return !one.is_created; });
+  if (timer == std::end(timers)) {
+    FAILSIM_ORIGINAL(timer_delete, kTimerVersion)(*id);
+    return fail_with(EAGAIN);
+  }
+  timers_end = std::max(timers_end, timer + 1);
+  *timer = {true, *id, clock, SIGEV_SIGNAL, SIGALRM, {.sival_ptr = *id}, 0, 0, -1};
+  if (event == nullptr) return 0;
+  timer->notification = event->sigev_notify;
+  timer->signal = event->sigev_signo;
+  timer->value = event->sigev_value;
   return 0;
 }
 
 FAILSIM_REPLACEMENT int timer_gettime(timer_t id, itimerspec* setting) noexcept {
   const TimersLock lock;
-  const Timer* const timer = find_timer(id);
-  if (timer == nullptr) return FAILSIM_ORIGINAL(timer_gettime, kTimerVersion)(id, setting);
-  *setting = {as_timespec(timer->interval), as_timespec(time_left(*timer))};
-  return 0;
+  return read_timer(find_timer(id), id, setting);
 }
 
 FAILSIM_REPLACEMENT int timer_settime(timer_t id, int flags, const itimerspec* setting,
                                       itimerspec* before) noexcept {
-  if (before != nullptr) timer_gettime(id, before);
+  const auto original = FAILSIM_ORIGINAL(timer_settime, kTimerVersion);
   const TimersLock lock;
   Timer* const timer = find_timer(id);
-  if (timer == nullptr || !is_valid(&setting->it_value) || !is_valid(&setting->it_interval))
-    return FAILSIM_ORIGINAL(timer_settime, kTimerVersion)(id, flags, setting, before);
-  const Nanoseconds value = nanoseconds_in(setting->it_value);
-  const Nanoseconds deadline =
-      (flags & TIMER_ABSTIME) != 0 ? deadline_at(setting->it_value) : now() + value;
-  timer->interval = nanoseconds_in(setting->it_interval);
-  arm(*timer, value == 0 ? 0 : deadline);
-  return 0;
+  if (timer == nullptr || !is_valid_setting(setting)) return original(id, flags, setting, before);
+  const itimerspec wanted = relative_setting(timer->clock, (flags & TIMER_ABSTIME) != 0, *setting);
+  if (before != nullptr) read_timer(timer, id, before);
+  end_wait(std::exchange(timer->connection, -1));
+  timer->deadline = 0;
+  timer->interval = nanoseconds_in(wanted.it_interval);
+  if (nanoseconds_in(wanted.it_value) == 0) return original(id, 0, &wanted, nullptr);
+  if (timer->notification != SIGEV_NONE &&
+      (timer->notification != SIGEV_SIGNAL || timer->interval != 0)) {
+    timer->connection = begin_wait(message_for_kernel_timer(lockstep::Verb::kRealTime, wanted));
+    return original(id, 0, &wanted, nullptr);
+  }
+  timer->deadline = deadline_after(wanted.it_value);
+  if (timer->notification == SIGEV_SIGNAL) {
+    lockstep::Message message = message_at(lockstep::Verb::kSignal, timer->deadline);
+    message.signal = timer->signal;
+    message.data = reinterpret_cast<std::intptr_t>(timer->value.sival_ptr);
+    timer->connection = begin_wait(message);
+  }
+  constexpr itimerspec kDisarmed = {};
+  return original(id, 0, &kDisarmed, nullptr);
 }
 
 FAILSIM_REPLACEMENT int timer_delete(timer_t id) noexcept {
   const TimersLock lock;
   if (Timer* const timer = find_timer(id)) {
-    arm(*timer, 0);
+    end_wait(timer->connection);
     *timer = {};
   }
   return FAILSIM_ORIGINAL(timer_delete, kTimerVersion)(id);
+}
+
+FAILSIM_REPLACEMENT int timerfd_settime(int file, int flags, const itimerspec* setting,
+                                        itimerspec* before) noexcept {
+  const auto original = FAILSIM_ORIGINAL(timerfd_settime);
+  if (!is_attached() || !is_valid_setting(setting)) return original(file, flags, setting, before);
+  const itimerspec wanted =
+      relative_setting(clock_of_timerfd(file), (flags & TFD_TIMER_ABSTIME) != 0, *setting);
+  if (original(file, flags & ~TFD_TIMER_ABSTIME, &wanted, before) != 0) return -1;
+  lockstep::Message message = message_for_kernel_timer(lockstep::Verb::kTimerfd, wanted);
+  message.data = file;
+  report_descriptor(message, file);
+  return 0;
 }
 
 }  // namespace failsim::preload
