@@ -8,6 +8,7 @@
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
 #include "node/model/classes.h"
+#include "node/model/computer/host_disks.h"
 #include "node/model/hyperv/vm_status.h"
 
 namespace failsim::node {
@@ -41,7 +42,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
 
 void collect_shared_volumes(const ClusterState& state, Exposition& out) {
   for (const std::string& volume : volume_names(state)) {
-    const std::string name = volume_resource_name(volume);
+    const std::string name = model::resource_name_of_volume(state, volume);
     const std::string guid = model::derived_guid(state, "ClusterSharedVolume", volume);
     const std::string of_volume = labels({{"name", name}, {"volume_guid", guid}});
     out.add("windows_mscluster_shared_volumes_info", "A Cluster Shared Volume and its mount point.",

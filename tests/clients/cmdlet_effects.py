@@ -68,7 +68,7 @@ OPERATES = """
     Export-VM Export-VMSnapshot Format-Volume Grant-ClusterAccess Grant-SmbShareAccess Import-VM Initialize-Disk
     Install-WindowsFeature Invoke-CauScan Invoke-Command Measure-VM Measure-VMReplication Merge-VHD Mount-DiskImage
     Mount-VHD Move-ClusterGroup Move-ClusterResource Move-ClusterSharedVolume Move-ClusterVirtualMachineRole Move-VM
-    Move-VMStorage New-CimSession New-CimSessionOption New-ClusterAffinityRule New-ClusterFaultDomain
+    Move-VMStorage New-CimInstance New-CimSession New-CimSessionOption New-ClusterAffinityRule New-ClusterFaultDomain
     New-ClusterGroupSet New-EventLog New-HgsKeyProtector New-NetIPAddress New-NetLbfoTeam New-NetQosPolicy New-NetRoute
     New-PSSession New-PSSessionOption New-Partition New-SmbShare New-VHD New-VM New-VMGroup
     New-VMReplicationAuthorizationEntry New-VMSwitch New-Volume Optimize-VHD Remove-CimSession Remove-ClusterAccess
@@ -81,7 +81,8 @@ OPERATES = """
     Remove-VMMigrationNetwork Remove-VMNetworkAdapter Remove-VMNetworkAdapterTeamMapping Remove-VMReplication
     Remove-VMReplicationAuthorizationEntry Remove-VMSavedState Remove-VMScsiController Remove-VMSnapshot Remove-VMSwitch
     Remove-VMSwitchTeamMember Rename-NetAdapter Rename-VM Rename-VMGroup Rename-VMNetworkAdapter Rename-VMSnapshot
-    Rename-VMSwitch Reset-VMReplicationStatistics Reset-VMResourceMetering Resize-Partition Resize-VHD Resolve-DnsName
+    Rename-VMSwitch Repair-ClusterStorageSpacesDirect
+    Reset-VMReplicationStatistics Reset-VMResourceMetering Resize-Partition Resize-VHD Resolve-DnsName
     Restart-VM Restore-VMSnapshot Resume-ClusterNode Resume-ClusterResource Resume-VM Resume-VMReplication
     Revoke-SmbShareAccess Save-VM Set-ClusterAffinityRule Set-ClusterFaultDomain Set-ClusterFaultDomainXML
     Set-ClusterGroupSet Set-ClusterLog Set-ClusterOwnerNode Set-ClusterResourceDependency Set-Disk Set-DnsClient

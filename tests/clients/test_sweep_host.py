@@ -2,8 +2,10 @@
 
 These tests only look the power commands up. Where one has to run, the test names failsim's script by its path.
 """
+import json
 import os
 import pathlib
+import sys
 
 import pytest
 
@@ -34,6 +36,18 @@ def test_every_powershell_of_a_sweep_has_the_cmdlets_of_failsim(tmp_path, powers
         pwsh -NoProfile -Command './look.ps1; pwsh -NoProfile -File look.ps1; Start-Job { ./look.ps1 } | Receive-Job -Wait
                                   1 | ForEach-Object -Parallel { ./look.ps1 }'""")
     assert seen == (["HV01 0 Failsim Failsim HV01"] * 5, [])
+
+
+def test_a_run_records_missing_commands_and_loads_mocks_behind_winrm(tmp_path, powershell):
+    (tmp_path / "pwsh").symlink_to(powershell)
+    (tmp_path / "mocks.ps1").write_text("function Get-Firmware { 'mocked' }")
+    client = """import os, winrm
+url, *account = (os.environ[f"FAILSIM_WINRM_{name}"] for name in ("URL", "USER", "PASSWORD"))
+print(winrm.Session(url, auth=account).run_ps("try { Send-Alert } catch { }; Get-Firmware").std_out.decode())"""
+    done = run("failsim", "run", "-o", "json", "--winrm", "--mocks", "mocks.ps1", "--", sys.executable, "-c", client,
+               cwd=tmp_path, env=dict(os.environ, PATH=f"{tmp_path}:{os.environ['PATH']}"))
+    result = json.loads(done.stdout)
+    assert (done.returncode, result["missing_commands"], result["output"].strip()) == (3, ["cmdlet Send-Alert"], "mocked")
 
 
 def test_a_sweep_hides_only_the_cmdlets_that_failsim_replaces(tmp_path, powershell):

@@ -184,6 +184,16 @@ Describe 'Cmdlets' {
             Should -Be '{"ProviderNames":[]}'
     }
 
+    It 'keep their properties inside a table in JSON' {
+        $result = ConvertTo-Json @{ node = Get-ClusterNode node-2 } -WarningAction Ignore | ConvertFrom-Json
+        $result.node.Id | Should -Be 2
+    }
+
+    It 'create a CIM instance only on the client' {
+        (New-CimInstance Win32_Service @{ Name = 'a' } -ClientOnly).Name | Should -Be a
+        { New-CimInstance Win32_Environment -ErrorAction Stop } | Should -Throw '*Only -ClientOnly*'
+    }
+
     It 'export no token' {
         $token = Get-Content "$env:XDG_STATE_HOME/failsim/lab/token"
         $exported = (Get-Cluster | ConvertTo-Json), (Get-Cluster | ConvertTo-CliXml)

@@ -20,6 +20,14 @@ $Host.UI.RawUI.BufferSize = New-Object Management.Automation.Host.Size (4096, 25
             Job = @{ script = '[pscustomobject] @{ a = "x" * 200; b = "y" }' } }
         @{ Case = 'deep JSON without a warning'; Out = '{"a":"1 2"}|'
             Job = @{ script = '@{ a = 1, 2 } | ConvertTo-Json -Depth 0 -Compress' } }
+        @{ Case = 'powershell.exe with -NoExit'; Out = 'ran|'
+            Job = @{ script = 'powershell -NoExit -of Text echo ran' } }
+        @{ Case = 'a selection from a grid'; Out = 'Pick: b, c*|b|c1|'; Job = @{ stdin = 'b, c*'
+                script = '1 | Out-GridView; "a", "b", "c1" | ogv -Title Pick -PassThru' } }
+        @{ Case = 'an event with a character that XML lacks'; Out = 'True|'; Job = @{ script = @'
+New-EventLog Odd odd; Write-EventLog Odd odd 8 -Message "a`u{FFFF}`u{1F600}"
+(Get-WinEvent Odd -FilterXPath '*[System[EventID=8]]').ToXml().Contains("a?`u{1F600}")
+'@ } }
         @{ Case = 'a size for the console'
             Job = @{ script = 'mode con cols=255; ImportSystemModules; $LASTEXITCODE' }; Out = '0|' }
         @{ Case = 'a program after the call operator'

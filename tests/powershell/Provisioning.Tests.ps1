@@ -242,7 +242,16 @@ Describe 'Provisioning' {
         $first | Disable-StorageMaintenanceMode
         ($second | Get-PhysicalDisk).Count, (Get-StorageSubSystem Clu* | Get-StoragePool).HealthStatus |
             Should -Be 4, Healthy
+        $second | Enable-StorageMaintenanceMode -ValidateVirtualDisksHealthy $false
+        Repair-ClusterS2D; Repair-ClusterS2D -DisableStorageMaintenanceMode -Node node-1
+        Get-PhysicalDisk -HealthStatus Warning | Should -HaveCount 4
+        Repair-ClusterStorageSpacesDirect -DisableStorageMaintenanceMode
+        (Get-PhysicalDisk).HealthStatus | Should -Not -Contain Warning
+        (Get-ClusterSharedVolume).Name | Should -Be (Get-VirtualDisk).FriendlyName
+        (Get-ClusterSharedVolume 'Cluster Disk 2').Name, (Get-Volume -FileSystemLabel 'Cluster Disk 2').FileSystemLabel,
+            (Start-ClusterResource 'Cluster Disk 2').Name | Should -Be Volume1, Volume1, Volume1
         Disable-ClusterS2D
+        { Repair-ClusterS2D } | Should -Throw '*not enabled*'
         Get-VirtualDisk | Should -BeNullOrEmpty
         $null = Invoke-Failsim volume remove pooled
     }

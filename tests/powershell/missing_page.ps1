@@ -13,6 +13,8 @@ function Format-Row([hashtable] $Table) {
     '`failsim coverage` counts'
 'each use of a missing cmdlet, parameter or listed property behind the gateway.'
 ''
+'A run that calls a missing cmdlet is inconclusive, unless you [mock it](../how-to/run.md#mock-what-failsim-lacks).'
+''
 '## Cmdlets'
 ''
 'These are the other cmdlets of `FailoverClusters` and `Hyper-V` in the reference of Windows Server 2025.'

@@ -251,6 +251,12 @@ class Deep(ScriptTest):
         ended = self.failsim("run", script, encoding="utf-8-sig")
         self.assertEqual(ended.returncode, 7, ended.stdout + ended.stderr)
 
+    def test_lost_ping_takes_its_timeout(self):
+        script = """Stop-Computer HV03 -Force; Start-Sleep 60
+            { Test-Connection HV03 -Count 2 -Quiet }, { Test-Connection HV03 -Count 1 -TimeoutSeconds 2 -Quiet },
+            { Test-NetConnection HV03 -WarningAction Ignore } | % { [math]::Floor((Measure-Command $_).TotalSeconds) }"""
+        self.assertEqual(self.result("run", script)["output"].split(), ["11", "2", "5"])
+
     def test_restart_of_its_node_ends_the_script(self):
         script = "try { $env:COMPUTERNAME; Restart-Computer -Force; Start-Sleep 3600 } finally { 'survived' }"
         run = self.result("run", script, "--run-on", "hv03")

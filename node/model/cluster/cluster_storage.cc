@@ -14,7 +14,7 @@ namespace failsim::model {
 namespace {
 
 Value name_as_resource(const Object& disk) {
-  return volume_resource_name(disk.key);
+  return resource_name_of_volume(disk.state(), disk.key);
 }
 
 constexpr Property kClusterDiskProperties[] = {

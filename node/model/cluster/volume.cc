@@ -5,6 +5,7 @@
 #include "cluster/state/vm_files.h"
 #include "cluster/state/volumes.h"
 #include "node/model/classes.h"
+#include "node/model/computer/host_disks.h"
 
 namespace failsim::model {
 namespace {
@@ -119,7 +120,9 @@ constexpr Property kVolumeProperties[] = {
     {{.json = "resource_name"},
      kText,
      "The name that `Get-ClusterSharedVolume` shows.",
-     [](const Object& volume) -> Value { return volume_resource_name(volume.key); }},
+     [](const Object& volume) -> Value {
+       return resource_name_of_volume(volume.state(), volume.key);
+     }},
     stored({.json = "is_in_maintenance"}, kFlag, "MaintenanceMode"),
     {{.json = "health"},
      or_null(kText),

@@ -7,6 +7,7 @@
 #include "cluster/property/resource_types.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/storage_spaces.h"
 #include "cluster/state/volumes.h"
 #include "node/model/computer/computer_view.h"
 
@@ -115,7 +116,7 @@ Value device_path(const Object& volume) {
 
 Value volume_label(const Object& volume) {
   if (use_of(volume) == kSystemUse) return "System";
-  return layout_of(volume, "Label", volume_resource_name(volume.key));
+  return layout_of(volume, "Label", resource_name_of_volume(volume.state(), volume.key));
 }
 
 Value file_system(const Object& volume) {
@@ -128,6 +129,10 @@ Value disk_number(const Object& disk) {
 
 Value guid_of_disk(const Object& disk) {
   return "{" + derived_guid(disk.state(), "Disk", guid_of_volume(disk)) + "}";
+}
+
+std::string resource_name_of_volume(const ClusterState& state, const std::string& volume) {
+  return has_pool(state) ? volume : volume_resource_name(volume);
 }
 
 }  // namespace failsim::model

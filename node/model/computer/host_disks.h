@@ -77,4 +77,8 @@ Value in_units(const Object& volume) {
   return kBytes(volume) / kUnit;
 }
 
+// Returns the name of a volume as a cluster resource. With Storage Spaces Direct, that is the name
+// of its virtual disk.
+std::string resource_name_of_volume(const ClusterState& state, const std::string& volume);
+
 }  // namespace failsim::model

@@ -4,7 +4,7 @@
     ModuleVersion     = '2.0.0.0'
     PowerShellVersion = '7.5'
     CmdletsToExport   = @()
-    AliasesToExport   = @('Disable-ClusterS2D', 'Enable-ClusterS2D', 'Get-ClusterS2D')
+    AliasesToExport   = @('Disable-ClusterS2D', 'Enable-ClusterS2D', 'Get-ClusterS2D', 'Repair-ClusterS2D')
     FunctionsToExport = @(
         'Add-ClusterCheckpoint', 'Add-ClusterDisk', 'Add-ClusterFileServerRole', 'Add-ClusterGenericApplicationRole',
         'Add-ClusterGenericScriptRole', 'Add-ClusterGenericServiceRole', 'Add-ClusterGroup',
@@ -27,7 +27,8 @@
         'Remove-ClusterGroupFromAffinityRule', 'Remove-ClusterGroupFromSet', 'Remove-ClusterGroupSet',
         'Remove-ClusterGroupSetDependency', 'Remove-ClusterNode', 'Remove-ClusterResource',
         'Remove-ClusterResourceDependency', 'Remove-ClusterResourceType', 'Remove-ClusterSharedVolume',
-        'Remove-ClusterSharedVolumeFromAffinityRule', 'Remove-ClusterVMMonitoredItem', 'Resume-ClusterNode',
+        'Remove-ClusterSharedVolumeFromAffinityRule', 'Remove-ClusterVMMonitoredItem',
+        'Repair-ClusterStorageSpacesDirect', 'Resume-ClusterNode',
         'Resume-ClusterResource', 'Set-ClusterAffinityRule', 'Set-ClusterFaultDomain', 'Set-ClusterFaultDomainXML',
         'Set-ClusterGroupSet', 'Set-ClusterLog', 'Set-ClusterOwnerNode', 'Set-ClusterParameter', 'Set-ClusterQuorum',
         'Set-ClusterResourceDependency', 'Start-Cluster', 'Start-ClusterGroup', 'Start-ClusterNode',

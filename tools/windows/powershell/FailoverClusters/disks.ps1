@@ -4,6 +4,7 @@ $AvailableStorage = 'Available Storage'
 
 # Takes the name of the volume as a resource, or that of its folder.
 function Find-Volume([hashtable] $Connection, [string] $Name) {
+    $Name = Resolve-Alias $Connection ClusterSharedVolume $Name
     $found = @(Get-ClusterObject $Connection ClusterSharedVolume).Where({ $Name -in $_.Name, (Get-Row $_).name })
     $found ? $found[0] : $(throw (New-MissingRefusal ClusterSharedVolume $Name))
 }

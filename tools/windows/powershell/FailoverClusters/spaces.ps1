@@ -44,6 +44,27 @@ foreach ($verb in 'Enable', 'Disable') {
     }
 }
 
-foreach ($verb in 'Get', 'Enable', 'Disable') {
+function Repair-ClusterStorageSpacesDirect {
+    # .SYNOPSIS
+    # Ends storage maintenance on one node or on all, with -DisableStorageMaintenanceMode. No disk needs another repair.
+    [CmdletBinding(SupportsShouldProcess, PositionalBinding = $false)]
+    param([switch] $DisableStorageMaintenanceMode, [switch] $RecoverUnboundDrives, [switch] $SkipDiskRecovery,
+        [string] $Node, [Alias('CimSession', 'Session')] [psobject] $Cluster, [int] $ThrottleLimit, [switch] $AsJob)
+    if ($AsJob) { return Invoke-AsJob $PSCmdlet }
+    Invoke-OnCluster $PSCmdlet Cluster -Unnamed All {
+        param([object] $whole)
+        if (-not $whole.S2DEnabled) {
+            throw (New-Refusal ERROR_INVALID_STATE InvalidOperation 'Storage Spaces Direct is not enabled.')
+        }
+        $connection = (Get-Origin $whole).Connection
+        $nodes = $Node ? (Find-ClusterObject $connection ClusterNode $Node) : (Get-Related $whole ClusterNode)
+        if (-not (Confirm-Change $PSCmdlet $whole) -or -not $DisableStorageMaintenanceMode) { return }
+        foreach ($one in $nodes) {
+            if (Get-Setting $one StorageMaintenanceMode) { Set-Setting $one StorageMaintenanceMode $false }
+        }
+    }
+}
+
+foreach ($verb in 'Get', 'Enable', 'Disable', 'Repair') {
     Set-Alias "$verb-ClusterS2D" "$verb-ClusterStorageSpacesDirect" -WhatIf:$false
 }

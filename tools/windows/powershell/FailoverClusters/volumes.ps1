@@ -15,7 +15,8 @@ function Test-VolumeGiven([hashtable] $Bound) {
     try {
         $connection = Get-ClusterConnection $source $Bound['Cluster']
         -not (Find-Row $connection ClusterResource $Bound.Name) -and
-            $Bound.Name -in (Get-ClusterObject $connection ClusterSharedVolume).Name
+            (Resolve-Alias $connection ClusterSharedVolume $Bound.Name) -in
+            (Get-ClusterObject $connection ClusterSharedVolume).Name
     }
     catch [ApplicationException] { Clear-Refusal $_.Exception; $false }
 }

@@ -8,20 +8,16 @@ $EntryOfRecord = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtabl
 
 function Get-RecordEntry([psobject] $Record) { $EntryOfRecord.GetOrCreateValue($Record) }
 
-function ConvertTo-EventText([string] $Text) {
-    [Security.SecurityElement]::Escape($Text) -replace '[\p{Cc}-[\t\r\n]]', '?'
-}
-
 # The element EventData always has the values of Properties. They have names if they are Windows' data.
 function Format-EventData([hashtable] $Entry, [string] $Attribute) {
     if (-not ($Entry.has_user_data -and $Entry.like_windows)) {
         $isNamed = -not $Entry.has_user_data -and "$($Entry.data.ForEach({ $_.value }))" -ceq "$($Entry.properties)"
-        $data = $isNamed ? $Entry.data.ForEach({ "<Data Name='$($_.name)'>$(ConvertTo-EventText $_.value)</Data>" }) :
-            $Entry.properties.ForEach({ "<Data>$(ConvertTo-EventText $_)</Data>" })
+        $data = $isNamed ? $Entry.data.ForEach({ "<Data Name='$($_.name)'>$(ConvertTo-XmlText $_.value)</Data>" }) :
+            $Entry.properties.ForEach({ "<Data>$(ConvertTo-XmlText $_)</Data>" })
         "<EventData>$(-join $data)</EventData>"
     }
     if (-not $Entry.has_user_data) { return }
-    $data = $Entry.data.ForEach({ "<$($_.name)>$(ConvertTo-EventText $_.value)</$($_.name)>" })
+    $data = $Entry.data.ForEach({ "<$($_.name)>$(ConvertTo-XmlText $_.value)</$($_.name)>" })
     "<UserData><VmlEventLog$Attribute>$(-join $data)</VmlEventLog></UserData>"
 }
 
@@ -33,12 +29,12 @@ function Format-EventXml([psobject] $Record, [switch] $ForQuery) {
     $guid = $Record.ProviderId ? " Guid='$($Record.ProviderId.ToString('B').ToUpperInvariant())'" : ''
     -join @(
         $ForQuery ? '<Event>' : "<Event xmlns='$EventXmlns'>"
-        "<System><Provider Name='$(ConvertTo-EventText $Record.ProviderName)'$guid/><EventID>$($Record.Id)</EventID>"
+        "<System><Provider Name='$(ConvertTo-XmlText $Record.ProviderName)'$guid/><EventID>$($Record.Id)</EventID>"
         "<Version>$($Record.Version)</Version><Level>$($Record.Level)</Level><Task>$($Record.Task)</Task>"
         "<Opcode>$($Record.Opcode)</Opcode><Keywords>0x$($Record.Keywords.ToString('x'))</Keywords>"
         "<TimeCreated SystemTime='$time'/><EventRecordID>$($Record.RecordId)</EventRecordID><Correlation/>"
-        "<Channel>$(ConvertTo-EventText $Record.LogName)</Channel>"
-        "<Computer>$(ConvertTo-EventText $Record.MachineName)</Computer>"
+        "<Channel>$(ConvertTo-XmlText $Record.LogName)</Channel>"
+        "<Computer>$(ConvertTo-XmlText $Record.MachineName)</Computer>"
         $Record.UserId ? "<Security UserID='$($Record.UserId)'/>" : '<Security/>'
         '</System>'
         Format-EventData (Get-RecordEntry $Record) ($ForQuery ? '' : " xmlns='$VmlXmlns'")

@@ -1,5 +1,12 @@
 # Whether a node answers. The answers come from the state of its computer, and no packet is sent.
 
+# In virtual time, each ping that is lost takes its timeout. A name that is not found fails at once.
+function Wait-Ping([object] $Found, [int] $Count, [int] $Delay, [int] $TimeoutSeconds) {
+    if (-not $env:FAILSIM_CLOCK -or -not $Found) { return }
+    $seconds = ($Count - 1) * $Delay + ($Found.Answers ? 0 : $Count * $TimeoutSeconds)
+    if ($seconds) { Start-Sleep $seconds }
+}
+
 function Test-Connection {
     # .SYNOPSIS
     # Simulates a ping of a node or the cluster. A computer replies from late in its boot, unless the cluster
@@ -7,11 +14,11 @@ function Test-Connection {
     [CmdletBinding()]
     param([Parameter(Mandatory)] [Alias('TargetName', 'cn')] [psobject[]] $ComputerName,
         [ValidateRange(1, 1000)] [int] $Count = 4, [switch] $Quiet, [Alias('Size')] [int] $BufferSize = 32,
-        [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay = 1, [int] $TimeoutSeconds)
+        [Alias('TTL', 'MaxHops')] [int] $TimeToLive = 128, [int] $Delay = 1, [int] $TimeoutSeconds = 5)
     foreach ($computer in $ComputerName) {
         Invoke-Step $PSCmdlet {
             $found = Find-Host $computer
-            if ($env:FAILSIM_CLOCK -and $Count -gt 1) { Start-Sleep (($Count - 1) * $Delay) }  # The time is virtual.
+            Wait-Ping $found $Count $Delay $TimeoutSeconds
             if ($Quiet) { return $found -and $found.Answers }
             if (-not $found -or -not $found.Answers) { $null = Find-Computer $computer }  # It throws the reason.
             foreach ($ping in 1..$Count) {
@@ -39,6 +46,7 @@ function Test-NetConnection {
         if ($CommonTCPPort) { $Port = @{ HTTP = 80; RDP = 3389; SMB = 445; WINRM = 5985 }[$CommonTCPPort] }
         Invoke-Step $PSCmdlet {
             $found = Find-Host $ComputerName
+            Wait-Ping $found 1 0 5
             $answers = $found -and $found.Answers
             $isOpen = $answers -and $Port -in $found.Ports
             $hasSucceeded = $Port ? $isOpen : $answers

@@ -54,6 +54,7 @@ function Invoke-WmiCall([hashtable] $Source, [string] $Method, [Collections.IDic
         $data = $_.Exception.Data
         if ($data['Id'] -eq 'ERROR_NOT_FOUND' -and $_.Exception.Message -match 'simulate the method') {
             $data['Id'], $data['Category'], $data['Lack'] = 'NotSimulated', 'NotImplemented', ('method', $name)
+            Add-MissingCall method $name  # A script may call the method of an object, without a cmdlet.
         }
         if (-not $data['Code'] -or $data['Id'] -like '*_NOT_FOUND' -or $data['Lack']) { throw }
         # A Hyper-V method reports a missing role or a scripted error in its ReturnValue, too.
@@ -96,6 +97,21 @@ function Invoke-CimMethod {
             } $instance
         }
     }
+}
+
+function New-CimInstance {
+    # .SYNOPSIS
+    # Creates an object with the given properties for -ClientOnly. Creating an instance on a computer is unsupported.
+    [CmdletBinding()]
+    param([Parameter(Mandatory)] [string] $ClassName, [Alias('Arguments')] [Collections.IDictionary] $Property = @{},
+        [string[]] $Key, [string] $Namespace, [Alias('Local')] [switch] $ClientOnly,
+        [Alias('CimSession', 'cn')] [psobject[]] $ComputerName, [uint32] $OperationTimeoutSec)
+    Invoke-Step $PSCmdlet {
+        if (-not $ClientOnly) {
+            throw (New-Lack parameter "New-CimInstance -ClassName $ClassName" 'Only -ClientOnly is simulated.')
+        }
+        [pscustomobject] (@{ PSTypeName = "Microsoft.Management.Infrastructure.CimInstance#$ClassName" } + $Property)
+    } $ClassName
 }
 
 # Returns dotted name -> value, as Put takes them. Times are left out, because none can be written.

@@ -27,7 +27,7 @@ function ConvertTo-CimXml([psobject] $Instance) {
     $properties = foreach ($name in $source['Values'].get_Keys()) {
         $type = "$($source.TypeOf[$name])"
         $values = -join @(foreach ($value in $Instance.$name) {
-                "<VALUE>$([Security.SecurityElement]::Escape("$value").Replace("`r", '&#13;'))</VALUE>"
+                "<VALUE>$((ConvertTo-XmlText "$value").Replace("`r", '&#13;'))</VALUE>"
             })
         $attributes = "NAME=`"$name`" TYPE=`"$($type -replace '\[\]')`""
         $type.EndsWith('[]') ? "<PROPERTY.ARRAY $attributes><VALUE.ARRAY>$values</VALUE.ARRAY></PROPERTY.ARRAY>" :

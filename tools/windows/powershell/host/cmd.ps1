@@ -17,7 +17,10 @@ function Split-CommandLine([string] $Line) {
         '(?<other>[|<>])|\^(?<text>.?)|(?<text>"[^"]*"?|[^"^&|<>\s]+|\s)'
     foreach ($token in [regex]::Matches($Line, $tokens)) {
         $found = $token.Groups
-        if ($found['other'].Success) { throw [FormatException] "'$token' is not simulated in this position." }
+        if ($found['other'].Success) {
+            Add-MissingCall feature "'$token' of cmd.exe"
+            throw [FormatException] "'$token' is not simulated in this position."
+        }
         if ($found['joint'].Success) {
             $command
             $command = @{ Joint = $token.Value; Text = ''; Targets = @{} }
@@ -54,7 +57,10 @@ function Invoke-Shutdown([string[]] $Words) {
         if ($actions[$option]) { $request.action = $actions[$option] }
         elseif ($option -eq 't' -and $value -match '^\d{1,9}$') { $request.delay_seconds = [int] $value }
         elseif ($option -eq 'm') { $request.computer = Get-ShortName $value.TrimStart('\') }
-        elseif ($option -notin 'c', 'd', 'f') { throw [FormatException] "shutdown cannot use /$option $value" }
+        elseif ($option -notin 'c', 'd', 'f') {
+            Add-MissingCall parameter "shutdown /$option"
+            throw [FormatException] "shutdown cannot use /$option $value"
+        }
         if ($option -eq 'p') { $request.delay_seconds = 0 }
     }
     if (-not $request.action) { throw [FormatException] 'shutdown needs /r, /s or /a.' }
@@ -79,7 +85,10 @@ function Invoke-Mode([string] $Text) {
 function Get-Identity([string] $Option) {
     $identity = [Security.Principal.WindowsIdentity]::GetCurrent()
     if (-not $Option.Trim()) { return "$($identity.Name)`r`n".ToLowerInvariant() }
-    if ($Option.Trim() -ne '/groups') { throw [FormatException] 'whoami can only be used with /groups.' }
+    if ($Option.Trim() -ne '/groups') {
+        Add-MissingCall parameter "whoami $($Option.Trim())"
+        throw [FormatException] 'whoami can only be used with /groups.'
+    }
     foreach ($sid in [Security.Principal.SecurityIdentifier[]] $identity::GroupIds) {
         "{0,-40} {1,-14} Mandatory group, Enabled by default, Enabled group`r`n" -f
             $sid.Translate([Security.Principal.NTAccount]), $sid

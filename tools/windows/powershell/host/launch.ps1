@@ -1,4 +1,4 @@
-# Start-Process and Invoke-Item, for the programs of cmd.ps1 and for documents.
+# Start-Process, Invoke-Item and Out-GridView, for the programs of cmd.ps1, documents and windows.
 
 function Invoke-Item {
     # .SYNOPSIS
@@ -10,6 +10,28 @@ function Invoke-Item {
 
 # No file has come from the internet, so none is blocked.
 Set-Alias Unblock-File Invoke-Item
+
+function Out-GridView {
+    # .SYNOPSIS
+    # Shows nothing, because a job has no desktop. To select rows, it prompts for their names or the value of any
+    # column, with commas and wildcards. An empty answer cancels.
+    [CmdletBinding()]
+    param([Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Title = 'Out-GridView', [switch] $PassThru,
+        [switch] $Wait, [ValidateSet('None', 'Single', 'Multiple')] [string] $OutputMode = 'None')
+    begin { $rows = [Collections.Generic.List[psobject]]::new() }
+    process { foreach ($row in $InputObject) { $rows.Add($row) } }
+    end {
+        if (-not $rows.Count -or (-not $PassThru -and $OutputMode -eq 'None')) { return }
+        $patterns = (Read-Host $Title).Split(',', [StringSplitOptions] 'RemoveEmptyEntries, TrimEntries')
+        $chosen = foreach ($row in $rows) {
+            $texts = $row.PSObject.BaseObject -is [Management.Automation.PSCustomObject] ?
+                $row.PSObject.Properties.ForEach({ "$($_.Value)" }) : @("$row")
+            if ($patterns.Where({ $texts -like $_ })) { $row }
+        }
+        $OutputMode -eq 'Single' ? ($chosen | Select-Object -First 1) : $chosen
+    }
+}
+Set-Alias ogv Out-GridView
 
 function Start-Process {
     # .SYNOPSIS

@@ -5,7 +5,8 @@ $Inner = @{ Session = $null; HasConsole = $false }
 # Switch -> the fewest letters that name it.
 $Switches = [ordered] @{
     command = 1; file = 1; encodedcommand = 1; ec = 2; executionpolicy = 2; ep = 2; inputformat = 1; outputformat = 1
-    windowstyle = 1; version = 1; noprofile = 3; nologo = 3; noninteractive = 4; sta = 1; mta = 1
+    windowstyle = 1; version = 1; noprofile = 3; nologo = 3; noninteractive = 4; noexit = 3; sta = 1; mta = 1
+    if = 2; of = 2
 }
 
 function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
@@ -13,7 +14,10 @@ function ConvertTo-Job([string[]] $Words, [string] $Stdin) {
     for ($index = 0; $index -lt $Words.Count -and $Words[$index] -match '^[-/](\w+)$'; $index++) {
         $typed = $Matches[1]
         $name = "$($Switches.Keys.Where({ $_ -like "$typed*" -and $typed.Length -ge $Switches[$_] }, 'First'))"
-        if (-not $name) { throw [FormatException] "powershell has no switch $($Words[$index])." }
+        if (-not $name) {
+            Add-MissingCall parameter "powershell -$typed"
+            throw [FormatException] "powershell has no switch $($Words[$index])."
+        }
         if ($name -eq 'noninteractive') { $job.is_interactive = $false }
         if ($name -match '^(no|sta|mta)') { continue }
         if (++$index -eq $Words.Count) { throw [FormatException] "-$name needs a value." }

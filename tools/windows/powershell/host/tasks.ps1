@@ -103,7 +103,7 @@ function Write-IdleTrigger([Management.Automation.PSCmdlet] $Cmdlet, [psobject[]
 function Format-TaskXml([psobject] $Task) {
     $element = {
         param([string] $tag, [object] $content)
-        "<$tag>$([Security.SecurityElement]::Escape("$content"))</$tag>"
+        "<$tag>$(ConvertTo-XmlText "$content")</$tag>"
     }
     $actions = foreach ($one in $Task.Actions) {
         "<Exec>$(& $element Command $one.Execute)$(& $element Arguments $one.Arguments)" +

@@ -3,7 +3,7 @@ Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
 Import-Module "$PSScriptRoot/../lib/core.psm1"
-foreach ($part in '../lib/asked', '../lib/mocks', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
+foreach ($part in '../lib/asked', 'console', 'output', 'sessions', 'jobs', 'powershell', 'cmd', 'launch', 'computer',
     'registry', 'own_keys', 'policy', 'tools', 'hooks', 'copying', 'archives', 'reg', 'disk_files', 'vm_files',
     'drives', 'task_store', 'tasks', 'scheduled_jobs', 'powercfg', 'new_object', 'runspaces', 'sweep') {
     . "$PSScriptRoot/$part.ps1"
@@ -191,4 +191,5 @@ Export-ModuleMember -Alias * -Function Invoke-WindowsProgram, Get-HostFact, Get-
     ImportSystemModules, Add-Asked, Read-DiskFile, ConvertTo-WindowsPath, Initialize-Runspace, Split-Argument,
     Test-RegistryKey, New-JobTrigger, New-ScheduledJobOption, Get-ScheduledJob, *Register-ScheduledJob,
     Find-Program, Invoke-Process, Get-DriveSpace, Get-ParentFolder, Start-BitsTransfer, Compress-Archive,
-    Expand-Archive, Initialize-SweepRun, Request-Answer, Exit-Script, ConvertFrom-StartupTask, Import-Mock
+    Expand-Archive, Initialize-SweepRun, Request-Answer, Exit-Script, ConvertFrom-StartupTask, Import-Mock,
+    Out-GridView

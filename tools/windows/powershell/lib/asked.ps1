@@ -49,7 +49,7 @@ function Resolve-MissingCommand([Management.Automation.CommandLookupEventArgs] $
     elseif (Test-CommandCall) { Add-MissingCall cmdlet ($Lookup.CommandName -replace '^.*[\\/](?=.)') }
 }
 
-# Only an error shows that a module or a parameter is missing, or that a Windows program could not start.
+# Only an error shows that a module, a method or a parameter is missing, or that a Windows program could not start.
 function Add-MissingFromError([object[]] $Records) {
     foreach ($record in $Records) {
         if ($record -is [Management.Automation.IContainsErrorRecord]) { $record = $record.ErrorRecord }
@@ -63,6 +63,10 @@ function Add-MissingFromError([object[]] $Records) {
                 foreach ($name in $names ? $names : $record.TargetObject) { Add-MissingCall module $name }
             }
             '^NativeCommandFailed\b' { if ($command) { Add-MissingCall cmdlet $command.Name } }
+            '^MethodNotFound\z' {
+                $ofOurType = "\[(?:Failsim|Microsoft\.(?:FailoverClusters|HyperV))\S*\.(\w+)\].*'(\w+)'"
+                if ($record.Exception.Message -match $ofOurType) { Add-MissingCall method ($Matches[1, 2] -join '.') }
+            }
             '^NamedParameterNotFound,' {
                 if ($command -is [Management.Automation.CmdletInfo] -or ${command}?.ModuleName -in
                     'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Failsim', 'windows') {

@@ -55,3 +55,9 @@ function ConvertFrom-DmtfTime([string] $Text) {
 function ConvertTo-DmtfTime([datetime] $Time) {
     $Time.ToUniversalTime().ToString('yyyyMMddHHmmss.ffffff', [cultureinfo]::InvariantCulture) + '+000'
 }
+
+# Escapes a text for XML. Control characters, U+FFFE, U+FFFF and unpaired surrogates become question marks.
+function ConvertTo-XmlText([string] $Text) {
+    $unpaired = '[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]'
+    [Security.SecurityElement]::Escape($Text) -replace "[\p{Cc}\uFFFE\uFFFF-[\t\r\n]]|$unpaired", '?'
+}

@@ -98,6 +98,9 @@ Add-Kind $Clustering ClusterDiskInfo 'available disk' {
 Add-Kind $Clustering ClusterSharedVolume 'shared volume' {
     param([hashtable] $connection)
     foreach ($row in Invoke-Api $connection GET volumes) { $row + @{ label = $row.resource_name } }
+} -Alias {
+    param([hashtable] $row)
+    , @(if ($row.label -eq (Get-Synonym 'Cluster Disk 2')) { 'Cluster Disk 2' })
 } -Renames volumes -Links @{ ClusterNode = 'owner_node' } -Members ([ordered] @{
         Id               = { Get-DerivedId $this }
         State            = {

@@ -20,8 +20,7 @@
             'Set-WorkgroupClusterRemotingConfiguration', 'Test-WorkgroupCluster', 'Test-WorkgroupClusterRemoting',
             'Update-ClusterNetworkNameResource')
         'Storage Spaces Direct has no cache or data, and SCSI reservations are not simulated.' = @(
-            'Clear-ClusterDiskReservation', 'Repair-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirect',
-            'Set-ClusterStorageSpacesDirectDisk')
+            'Clear-ClusterDiskReservation', 'Set-ClusterStorageSpacesDirect', 'Set-ClusterStorageSpacesDirectDisk')
         'Hyper-V Replica sends no data, and there is no replica VM.' = @(
             'Complete-VMFailover', 'Get-VMNetworkAdapterFailoverConfiguration', 'Import-VMInitialReplication',
             'Set-VMNetworkAdapterFailoverConfiguration', 'Set-VMReplicationAuthorizationEntry', 'Start-VMFailover',

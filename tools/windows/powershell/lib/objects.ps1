@@ -97,7 +97,8 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
         $Connection.VmObjects[$Row.vm_id] ??= $Origins.GetType()::new()
         $Connection.VmObjects[$Row.vm_id].Add($object, $null)
     }
-    $object
+    # ConvertTo-Json sees the added properties only through this wrapper, which an assignment does not add.
+    [psobject] $object
 }
 
 # As on Windows, every object of a VM gets its new name at once.

@@ -11,7 +11,7 @@ function Select-Named([object[]] $Objects, [string] $Name, [Exception] $IfMissin
 }
 
 # Returns the name that failsim has in place of one that scripts take for granted.
-function Get-Synonym([string] $Name) { $Name -eq 'Ethernet' ? 'Ethernet 1' : $Name }
+function Get-Synonym([string] $Name) { @{ Ethernet = 'Ethernet 1'; 'Cluster Disk 2' = 'Volume1' }[$Name] ?? $Name }
 
 # Keeps the objects that match the given parameters. $Filters maps each parameter to a property.
 function Select-Matching([Management.Automation.PSCmdlet] $Cmdlet, [object[]] $Objects, [hashtable] $Filters) {
