@@ -87,6 +87,18 @@ std::optional<Error> pause_refused(const ClusterState& state,
 
 }  // namespace
 
+pb::Node::Drain& begin_drain(Change& change, pb::Node& node, TaskId task) {
+  pb::Node::Drain& drain = *node.mutable_drain();
+  drain.Clear();
+  drain.set_status(static_cast<std::uint32_t>(DrainStatus::kInProgress));
+  drain.set_task(task);
+  forget_failed_moves_on(change, node.id());
+  drain.set_vms(static_cast<std::uint32_t>(
+      std::ranges::count(change.state().groups_on(node.id()), false, &pb::Vm::is_unclustered)));
+  drain.set_left(drain.vms());
+  return drain;
+}
+
 void end_drain(Change& change, pb::Node& node, DrainStatus status, const std::string& reason) {
   if (!is_draining(node)) return;
   pb::Node::Drain& drain = *node.mutable_drain();
@@ -102,6 +114,7 @@ void end_drain(Change& change, pb::Node& node, DrainStatus status, const std::st
               : Error{Code::kOperationAborted, reason,
                       "Roles that have moved stay on their new nodes, and " + node.name() +
                           " stays paused until 'failsim node resume " + node.name() + "'."});
+  give_up_blocked_eviction(change, node);
 }
 
 void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
@@ -119,17 +132,10 @@ void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
   node.set_paused(!change.makes(Mistake::kForgetPause));
   node.set_paused_until_start(request.until_start() && !stays);
   if (request.drain()) {
-    pb::Node::Drain& drain = *node.mutable_drain();
-    drain.Clear();
-    drain.set_status(static_cast<std::uint32_t>(DrainStatus::kInProgress));
-    drain.set_task(task);
+    pb::Node::Drain& drain = begin_drain(change, node, task);
     drain.set_target(request.target());
     drain.set_force(request.force());
     drain.set_stops(request.offline());
-    forget_failed_moves_on(change, node.id());
-    drain.set_vms(static_cast<std::uint32_t>(
-        std::ranges::count(change.state().groups_on(node.id()), false, &pb::Vm::is_unclustered)));
-    drain.set_left(drain.vms());
   } else {
     change.complete(task, VMTaskResult::kSuccess);
   }

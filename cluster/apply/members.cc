@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "cluster/apply/drain.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/references.h"
 #include "cluster/apply/stored_hardware.h"
@@ -107,9 +108,7 @@ const pb::Vm* group_tied_to(const ClusterState& state, NodeId node) {
   return nullptr;
 }
 
-std::optional<Error> eviction_refused(const ClusterState& state, const pb::Node& node) {
-  if (node.eviction() != 0) return being_evicted(node);
-  if (auto error = vote_needed(state, node)) return error;
+std::optional<Error> not_empty(const ClusterState& state, const pb::Node& node) {
   const pb::Vm* group = group_tied_to(state, node.id());
   if (group == nullptr) return std::nullopt;
   if (group->is_unclustered()) {
@@ -124,6 +123,13 @@ std::optional<Error> eviction_refused(const ClusterState& state, const pb::Node&
           ? "Drain the node first: 'failsim node pause " + node.name() + " --drain'."
           : "Wait for its failover: 'failsim explain placement " + quoted_name(group->name()) +
                 "' shows the eligible nodes."};
+}
+
+// Windows evicts a node whatever runs on it. Here its VMs are turned off first, so that none can
+// run twice. That needs the node to be Up, and an unclustered VM would have no computer afterwards.
+bool may_lose_roles(const ClusterState& state, const pb::Node& node) {
+  return state.cluster_dword("EvictionProtectsRoles") == 0 && node.state() == pb::NODE_UP &&
+         std::ranges::none_of(state.groups_on(node.id()), &pb::Vm::is_unclustered);
 }
 
 void evict(Change& change, pb::Node& node) {
@@ -173,6 +179,19 @@ std::optional<Error> site_refused(const ClusterState& state, const std::string& 
 Error being_evicted(const pb::Node& node) {
   return {Code::kInvalidState, node.name() + " is being evicted.",
           "Wait for task " + std::to_string(node.eviction()) + "."};
+}
+
+void give_up_blocked_eviction(Change& change, pb::Node& node) {
+  if (node.eviction() == 0) return;
+  const pb::Vm* group = group_tied_to(change.state(), node.id());
+  if (group == nullptr) return;
+  change.complete(
+      node.eviction(), VMTaskResult::kUnexpectedError,
+      {Code::kNotEmpty,
+       node.name() + " was not evicted, because group '" + group->name() + "' could not leave it.",
+       "See 'failsim explain placement " + quoted_name(group->name()) +
+           "'. The node stays paused."});
+  node.clear_eviction();
 }
 
 std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node) {
@@ -255,8 +274,14 @@ void apply_set_node(Change& change, const pb::Request::SetNode& request) {
 void apply_evict_node(Change& change, const pb::Request::EvictNode& request) {
   const pb::Node* found = change.state().find_node(node_name(request.node()));
   if (found == nullptr) return change.refuse(no_such_node(node_name(request.node())));
-  if (const auto error = eviction_refused(change.state(), *found)) return change.refuse(*error);
+  if (found->eviction() != 0) return change.refuse(being_evicted(*found));
+  if (const auto error = vote_needed(change.state(), *found)) return change.refuse(*error);
   pb::Node node = *found;
+  if (const auto error = not_empty(change.state(), node)) {
+    if (!may_lose_roles(change.state(), node)) return change.refuse(*error);
+    end_drain(change, node, DrainStatus::kFailed, node.name() + " is being evicted.");
+    begin_drain(change, node, change.create_task("drain", "node/" + node.name())).set_force(true);
+  }
   node.set_eviction(change.create_task("evict", "node/" + node.name()));
   node.set_paused(true);
   node.set_paused_until_start(false);

@@ -23,6 +23,8 @@ void end_forced_quorum(Change& change);
 // Returns an error if the cluster cannot do without this node's vote.
 std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node);
 Error being_evicted(const pb::Node& node);
+// Fails the eviction of a node whose drain has left a group behind. The row is not stored.
+void give_up_blocked_eviction(Change& change, pb::Node& node);
 // Returns an error unless the name is empty or stands for a site of the cluster.
 std::optional<Error> site_refused(const ClusterState& state, const std::string& name);
 void apply_quorum_gap(Change& change, const pb::QuorumGap& gap);

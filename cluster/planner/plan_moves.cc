@@ -197,8 +197,12 @@ void Planner::drain(const pb::Vm& group) {
     ++departures.moving;
     return act({Action::Kind::kMoveOffline, &group, pb::TRIGGER_DRAIN, *target});
   }
+  const auto reason = [&node](NodeId) { return why_at(Why::NODE_DRAINED, node.name()); };
   const std::optional<Obstacle> obstacle =
-      try_move(demand, type, [&node](NodeId) { return why_at(Why::NODE_DRAINED, node.name()); });
+      node.eviction() != 0 && !group.only_group()
+          ? Obstacle{"eviction", "its node is being evicted",
+                     Error{Code::kInvalidState, node.name() + " is being evicted.", ""}}
+          : try_move(demand, type, reason);
   if (!obstacle) return;
   const std::string sentence = sentence_of(group, *obstacle);
   if (obstacle->retry_at != kNever) {

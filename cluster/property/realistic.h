@@ -39,6 +39,9 @@ inline constexpr RealisticSetting kRealisticSettings[] = {
     {"ShutdownProtectsQuorum", 0, 0,
      "`Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to end the quorum.",
      "They protect nothing."},
+    {"EvictionProtectsRoles", 0, 0, "A node that owns a role cannot be evicted.",
+     "A node that is Up is evicted with its roles. Its VMs are turned off, and boot on other "
+     "nodes."},
     {"SeparateClusterService", 1, 1,
      "`Stop-ClusterNode`, `Stop-Cluster` and `Stop-Service ClusSvc` turn computers off, and their "
      "counterparts turn them on.",

@@ -6,6 +6,7 @@
 
 #include "cluster/event/reasons.h"
 #include "cluster/raft/voters.h"
+#include "cluster/state/drain_status.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/witness.h"
 
@@ -90,7 +91,7 @@ Why why_no_vote(const ClusterState& state, NodeId member, const ContactWith& con
 // Those who come or go without a vote: no quorum changes by it.
 std::optional<pb::Command::ChangeSeat> next_learner_change(const ClusterState& state) {
   for (const auto& [id, node] : state.nodes()) {
-    const bool leaves = node->eviction() != 0;
+    const bool leaves = node->eviction() != 0 && !is_draining(*node);
     if (leaves && node->seat() != pb::SEAT_VOTES) return seat_change(id, pb::SEAT_NONE);
     if (node->seat() == pb::SEAT_NONE) return seat_change(id, pb::SEAT_LEARNS);
   }

@@ -142,6 +142,10 @@ constexpr PropertySpec kClusterRows[] = {
                        "the failure detection time and the isolation period. If 0, it freezes "
                        "them.",
                        kOwn)),
+    since_level(14, number(kCluster, "EvictionProtectsRoles", kRW, 0, 1, 1, "switch",
+                           "If 1, a node that owns a role cannot be evicted. If 0, its VMs are "
+                           "turned off and started on other nodes.",
+                           kOwn)),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",

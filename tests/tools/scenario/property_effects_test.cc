@@ -436,6 +436,9 @@ const std::vector<Row>& rows() {
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: freeze node-1 for=20s\n- do: adapter add web\n  answer: any\n- pause: 7s\n",
        "answer.code == ERROR_SUCCESS", "answer.code != ERROR_SUCCESS", kQuick},
+      {"cluster", "EvictionProtectsRoles", "1", "0",
+       "- do: node evict node-1\n  answer: any\n- pause: 5s\n", "vm(web).owner == node-1",
+       "vm(web).owner != node-1 and vm(web).boot == 2 and not node(node-1).exists", kQuick},
       {"cluster", "ReportDeadComputers", "1", "0",
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: kill node-1 for=60s\n- pause: 5s\n",

@@ -309,7 +309,9 @@ std::vector<Verb> node_verbs() {
       {"node show", "Show one node", {node}, "  failsim node show node-1\n", show_node},
       {"node add", "Add a node, start it, and wait until it is Up", add_arguments(),
        "  failsim node add\n  failsim node add HV04 --memory 512GiB --site West\n", add_node},
-      {"node evict", "Permanently remove a node from the cluster. The node must not own any groups",
+      {"node evict",
+       "Permanently remove a node from the cluster. Unless the cluster is realistic, the node must "
+       "own no groups",
        arguments_of("node evict", {}),
        "  failsim node pause node-2 --drain\n  failsim node evict node-2\n", evict_node},
       {"node pause", "Pause a node so that no VMs are placed on it, and optionally drain the node",
