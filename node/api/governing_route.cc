@@ -1,16 +1,10 @@
 #include "node/api/governing_route.h"
 
-#include <algorithm>
-
 #include "node/api/arguments.h"
 #include "node/model/wmi.h"
 
 namespace failsim::node {
 namespace {
-
-const HttpRoute* route_named(std::string_view operation) {
-  return &*std::ranges::find(http_routes(), operation, &HttpRoute::operation);
-}
 
 // Returns null if the queried class has no route of its own.
 const HttpRoute* route_of_query(std::string_view body) {

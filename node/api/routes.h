@@ -26,6 +26,29 @@ enum class RouteEffect : std::uint8_t {
   kInternal,     // The cluster trusts it without a check, so a forged request is a fault.
 };
 
+// What a request does to the objects that it names.
+enum class Verb : std::uint8_t {
+  kNone,
+  kCreate,
+  kDelete,
+  kSet,
+  kRename,
+  kRevert,  // It returns a VM to a checkpoint.
+  kMove,
+  kStart,
+  kStop,         // This includes a restart and a provoked failure.
+  kStartOrStop,  // The name of a method or a command decides.
+  kAnnounceStop,
+  kPause,
+  kResume,
+  kCancel,
+};
+
+struct RouteAction {
+  Verb verb = Verb::kNone;
+  std::string_view classes = {};  // These classes of the model are separated by spaces.
+};
+
 // The gateway does not pass a local route on, whatever the role of the account.
 enum class RouteReach : std::uint8_t { kRemote, kLocal };
 
@@ -39,6 +62,7 @@ struct HttpRoute {
   std::string_view answer;  // a shape, "Vm[]" for a list of them, or "text"
   std::string_view example;  // what stands for it on the page: target and body; empty: nothing
   RouteEffect effect = RouteEffect::kUndeclared;
+  RouteAction action = {};
   RouteReach reach = RouteReach::kRemote;
 
   // Returns the role that a remote client needs, whether it sends this request or runs the command
@@ -51,6 +75,8 @@ struct HttpRoute {
 std::span<const HttpRoute> http_routes();
 // The first that serves this path, which may have a query; null if none does.
 const HttpRoute* find_route(std::string_view method, std::string_view target);
+// Returns null if no route has this `operation`.
+const HttpRoute* route_named(std::string_view operation);
 // Those whose answers a fault may script: all that concern the cluster itself, and none by which a
 // fault is healed. The number of one is its position; nothing for the others.
 std::span<const HttpRoute> scriptable_routes();

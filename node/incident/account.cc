@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/state/outages.h"
 #include "node/incident/phrases.h"
 #include "node/incident/summary.h"
 
@@ -122,6 +123,11 @@ Account account_of(const Evidence& evidence, std::int64_t since_ns, std::int64_t
   account.notes = limits_of(evidence, inquiry.history(), since_ns);
   conclude(account, evidence);
   return account;
+}
+
+std::string kind_of(const Interruption& one) {
+  if (one.cause) return std::string(kOutageCauseNames[*one.cause]);
+  return one.is_vm ? "Disconnected" : "Offline";
 }
 
 }  // namespace failsim::incident

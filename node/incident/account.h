@@ -49,7 +49,8 @@ struct Cause {
 struct Interruption {
   std::string name;  // This is the latest name of the VM or the role.
   bool is_vm = true;
-  std::string kind;  // It is the cause of an outage, "Offline" for a role, or "Disconnected".
+  // It is empty for a role that is offline, and for a VM that runs without its network.
+  std::optional<pb::Outage::Cause> cause = {};
   std::int64_t start_ns = 0;
   std::int64_t end_ns = 0;  // It is 0 until the interruption ends.
   bool restarted = false;
@@ -59,7 +60,12 @@ struct Interruption {
   std::string to = {};
   TaskId job = 0;
   std::string why_still_down = {};
+
+  bool is_disconnection() const { return is_vm && !cause; }
 };
+
+// Returns the name of its cause, "Offline" or "Disconnected".
+std::string kind_of(const Interruption& one);
 
 struct Incident {
   // kPlanned is an operation that worked, such as a drain. kOngoing has not recovered yet.

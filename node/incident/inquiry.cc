@@ -208,7 +208,7 @@ void Inquiry::add_interruption(Draft& draft, const Role& role, Interruption inte
   interruption.name = role.name;
   interruption.is_vm = role.is_vm;
   interruption.is_deleted = role.row == nullptr && !state_.core_groups().contains(role.name);
-  if (interruption.end_ns == 0 && interruption.kind != kDisconnected) still_down_.insert(&role);
+  if (interruption.end_ns == 0 && !interruption.is_disconnection()) still_down_.insert(&role);
   // A guest's last sign of life is a little older than the fault that stopped it.
   if (draft.suspect == nullptr || !draft.suspect->stops_guests())
     draft.incident.start_ns = std::min(draft.incident.start_ns, interruption.start_ns);

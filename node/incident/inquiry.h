@@ -16,7 +16,6 @@
 
 namespace failsim::incident {
 
-inline constexpr std::string_view kDisconnected = "Disconnected";
 // An open outage with this reason may turn out to be none.
 inline constexpr std::string_view kMayStillRun =
     "Guests may keep running on an isolated node until its lease expires.";

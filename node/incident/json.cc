@@ -61,7 +61,7 @@ json::object interruption_json(const Interruption& one, std::int64_t origin, std
   const Duration length = (one.end_ns != 0 ? one.end_ns : now) - one.start_ns;
   return {{"name", one.name},
           {"type", one.is_vm ? "vm" : "role"},
-          {"kind", one.kind},
+          {"kind", kind_of(one)},
           {"start", time_or_null(one.start_ns)},
           {"end", time_or_null(one.end_ns)},
           {"offset_ms", in_ms(one.start_ns - origin)},

@@ -158,12 +158,12 @@ Result<MigrationAccount> migration_account_of(const Evidence& evidence, const st
     bool is_involved = has_events && &draft == job->second.failure;
     for (const Interruption& one : draft.incident.affected) {
       // The failure of a node may end the job before the cluster records the VM's outage.
-      const bool is_during = one.name == account.vm && one.kind != kDisconnected &&
+      const bool is_during = one.name == account.vm && !one.is_disconnection() &&
                              one.start_ns >= account.start_ns && one.start_ns <= account.end_ns &&
                              account.outcome == Outcome::kFailed;
       if (one.job != task.id() && !is_during) continue;
       account.affected.push_back(one);
-      if (one.restarted || one.kind != kOutageCauseNames[pb::Outage::PAGE_WAIT])
+      if (one.restarted || one.cause != pb::Outage::PAGE_WAIT)
         account.downtime += (one.end_ns != 0 ? one.end_ns : account.now_ns) - one.start_ns;
       is_involved = true;
     }

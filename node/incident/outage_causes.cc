@@ -19,7 +19,7 @@ void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
   outages_[&vm][start] = {start, outage.end_ns() != 0 ? outage.end_ns() : kNever, &draft};
   Interruption interruption{vm.name,
                             true,
-                            std::string(kOutageCauseNames[outage.cause()]),
+                            outage.cause(),
                             start,
                             outage.end_ns(),
                             outage.restarted(),

@@ -55,8 +55,7 @@ void Inquiry::follow_resources(const Role& role) {
     if (draft == nullptr) {
       draft = is_change ? cause_of_lost_resource(role, *event, move) : nullptr;
       if (draft == nullptr) continue;
-      open = {
-          .name = role.name, .kind = "Offline", .start_ns = time, .from = name_of(event->node())};
+      open = {.name = role.name, .start_ns = time, .from = name_of(event->node())};
       const Episodes::Episode* absence = absences_.latest(object_of(event->node()), time);
       if (absence != nullptr && absence->draft == draft && field(*event, "to") == "Offline") {
         open.start_ns = std::max(absence->from, draft->incident.start_ns);

@@ -60,14 +60,13 @@ Duration length_until(const Interruption& one, std::int64_t now) {
 }
 
 std::string_view outcome_of(const Interruption& one) {
-  if (one.kind == kDisconnected)
+  if (one.is_disconnection())
     return one.end_ns == 0 ? "@ [is|are] still disconnected after #."
                            : "@ [was|were] disconnected for #.";
   if (one.why_still_down == kMayStillRun) return "@ [has|have] been unmonitored for #.";
   if (one.end_ns == 0) return "@ [is|are] still down after #.";
   if (one.restarted) return "@ restarted after #.";
-  if (one.kind == kOutageCauseNames[pb::Outage::PAGE_WAIT])
-    return "@ stalled for #, waiting for pages.";
+  if (one.cause == pb::Outage::PAGE_WAIT) return "@ stalled for #, waiting for pages.";
   if (one.to.empty())
     return one.is_deleted ? "@ [was|were] down for #, and [has|have] since been deleted."
                           : "@ [was|were] down for #.";
@@ -83,11 +82,11 @@ Incident::Impact impact_of(const Draft& draft) {
       (draft.is_unresolved && !is_orderly))
     return kOngoing;
   const bool has_lost_guest = std::ranges::any_of(affected, [](const Interruption& one) {
-    return one.kind == "Host Lost" || one.kind == "Lease Expired";
+    return one.cause == pb::Outage::HOST_LOST || one.cause == pb::Outage::LEASE_EXPIRED;
   });
   if (is_orderly && !has_lost_guest) return kPlanned;
   if (std::ranges::any_of(affected, [&draft](const Interruption& one) {
-        return !draft.is_planned || one.kind != "Live Migration";
+        return !draft.is_planned || one.cause != pb::Outage::LIVE_MIGRATION;
       }))
     return kOutage;
   const bool stalls_writes = draft.suspect != nullptr && draft.suspect->harm == Harm::kStallsVolume;

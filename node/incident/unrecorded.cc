@@ -152,16 +152,15 @@ void Inquiry::add_unrecorded_outages() {
               has_stopped ? name_of(row.owner()) : span_text(stoppage.since - now_)});
       if (!has_stopped) continue;
     }
-    add_interruption(
-        *stoppage.draft, role,
-        {.name = role.name,
-         .kind = role.is_vm ? std::string(kOutageCauseNames[stoppage.cause]) : "Offline",
-         .start_ns =
-             std::max(stoppage.since, role.outages.empty() ? 0 : role.outages.back().end_ns()),
-         .is_estimate = stoppage.is_estimate,
-         .from = name_of(row.owner()),
-         .job = row.job(),
-         .why_still_down = stoppage.why});
+    add_interruption(*stoppage.draft, role,
+                     {.name = role.name,
+                      .cause = role.is_vm ? std::optional(stoppage.cause) : std::nullopt,
+                      .start_ns = std::max(stoppage.since,
+                                           role.outages.empty() ? 0 : role.outages.back().end_ns()),
+                      .is_estimate = stoppage.is_estimate,
+                      .from = name_of(row.owner()),
+                      .job = row.job(),
+                      .why_still_down = stoppage.why});
   }
 }
 

@@ -176,10 +176,7 @@ void Inquiry::follow_adapters(const Role& vm) {
                   : broken_network_of(event->node(), time);
       if (draft == nullptr) draft = &draft_for(Verdict(), "VMs lost their network.", time);
       networks_.begin(vm.object(), time, *draft);
-      open = {.name = vm.name,
-              .kind = std::string(kDisconnected),
-              .start_ns = time,
-              .from = name_of(event->node())};
+      open = {.name = vm.name, .start_ns = time, .from = name_of(event->node())};
       quote(*draft, *event);
     } else if (draft != nullptr &&
                (is(*event, "vm-reconnected") ||

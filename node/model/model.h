@@ -163,6 +163,24 @@ struct Metrics {
 // The VMs whose owners must be asked before the objects of a class are read.
 enum class LiveData : std::uint8_t { kNone, kMigratingVms, kAllVms };
 
+// What the fault sweep has to know about a class to compare two states. A property is a setting
+// unless it is declared otherwise, so nothing that is added later goes unnoticed.
+struct Comparison {
+  std::string_view term = {};  // Messages use it instead of the name of the class.
+  // These JSON names, separated by spaces, belong to properties that change without a request or
+  // that follow from others.
+  std::string_view derived = {};
+  bool contains_data = false;  // Creating the object again does not undo its deletion.
+  // This property has another value if the object is deleted and created again.
+  std::string_view identity = {};
+  // This names the VM, group or node with which the object is deleted, if there is one.
+  Getter owner = nullptr;
+  bool is_named_by_owner = false;  // Its name is unique only among the objects of its owner.
+  // Returns true if the object is history, or only shows what other objects contain.
+  bool (*is_derived)(const Object& object) = nullptr;
+};
+inline constexpr Comparison kNotCompared = {.is_derived = [](const Object&) { return true; }};
+
 struct Class {
   std::string_view name = {};    // "group"; empty if the class is only embedded, or only in WMI
   std::string_view schema = {};  // its name in the OpenAPI document: "Group"
@@ -181,6 +199,7 @@ struct Class {
   Metrics metrics = {};
   Metrics exporter = {};
   const records::RecordClass* record = nullptr;  // the declaration that the class is derived from
+  Comparison comparison = {};
 };
 
 std::span<const Class* const> classes();

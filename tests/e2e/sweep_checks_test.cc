@@ -256,6 +256,25 @@ TEST_F(SweepChecks, DoNotHoldAHealedFaultAgainstASecondRun) {
       << result_;
 }
 
+TEST_F(SweepChecks, TakeTheVotesFromTheCluster) {
+  const std::vector<std::string> dynamic = {"--set", "DynamicQuorum=1"};
+  const std::string script = "f node drain B; f node restart B --force; f node resume B";
+  EXPECT_EQ(outcome("start/A:node-dead", script, dynamic), "harm majority");
+  // The witness gets the vote of the dead node.
+  cluster_file_ += "witness: share\n";
+  EXPECT_EQ(outcome("start/A:node-dead", script, dynamic), "done") << result_;
+}
+
+TEST_F(SweepChecks, TellAnEvictionFromARestart) {
+  EXPECT_EQ(
+      outcome("2:leader-dies-before", "f node drain B; sleep 15; f node evict B", {"--realistic"}),
+      "done")
+      << result_;
+  EXPECT_EQ(outcome("1:migration-fails", "f node drain B || true; f node evict B", {"--realistic"}),
+            "harm restarted")
+      << result_;
+}
+
 TEST_F(DeepSweepChecks, FindBugsInDrainsAndPatches) {
   expect_found({
       {"ReliesOnDynamicQuorum",

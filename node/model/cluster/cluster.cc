@@ -193,6 +193,7 @@ const Class kCluster = {
     .stored = ObjectKind::kCluster,
     .wmi = {kMsCluster, "MSCluster_Cluster", kNameKey},
     .exporter = {"windows_mscluster_cluster", kNameLabel, nullptr, kClusterExported},
+    .comparison = {.derived = "backup_in_progress prevents_quorum"},
 };
 
 }  // namespace failsim::model

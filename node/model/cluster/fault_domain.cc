@@ -147,6 +147,8 @@ const Class kFaultDomain = {
     .columns = kFaultDomainColumns,
     .wmi = {kMsCluster, "MSCluster_FaultDomain", kNameKey},
     .metrics = {"failsim_fault_domain_", kNameLabel},
+    .comparison = {.derived = "children nodes_up",
+                   .is_derived = [](const Object& domain) { return domain.node != nullptr; }},
 };
 
 }  // namespace failsim::model

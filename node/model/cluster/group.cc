@@ -246,6 +246,11 @@ const Class kGroup = {
     .stored = ObjectKind::kGroup,
     .wmi = {kMsCluster, "MSCluster_ResourceGroup", kNameKey, kGroupMethods, kGroupAssociations},
     .exporter = {"windows_mscluster_resourcegroup", kNameLabel, nullptr, kGroupExported},
+    .comparison = {.derived = "state owner_node status_information resources move_warning",
+                   .owner =
+                       [](const Object& group) {
+                         return group.group->only_group() ? Value() : Value(group.key);
+                       }},
 };
 
 bool is_orphaned(const Snapshot& snapshot, const pb::Vm& group) {

@@ -77,6 +77,7 @@ const Class kDependencies = {
     .list = list_dependencies,
     .properties = kDependencyProperties,
     .columns = kDependencyColumns,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -201,6 +201,7 @@ const Class kNetwork = {
     .stored = ObjectKind::kNetwork,
     .wmi = {kMsCluster, "MSCluster_Network", kNameKey, kNetworkMethods, kNetworkAssociations},
     .exporter = {"windows_mscluster_network", kNameLabel, nullptr, kNetworkExported},
+    .comparison = {.derived = "state interfaces"},
 };
 
 const Class kInterface = {
@@ -212,6 +213,7 @@ const Class kInterface = {
     .properties = kInterfaceProperties,
     .columns = kInterfaceColumns,
     .wmi = {kMsCluster, "MSCluster_NetworkInterface", kNameKey, {}, kInterfaceAssociations},
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

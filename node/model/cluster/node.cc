@@ -290,6 +290,8 @@ const Class kNode = {
     .wmi = {kMsCluster, "MSCluster_Node", kNameKey, kNodeMethods, kNodeAssociations},
     .metrics = {"failsim_node_", kNodeLabels},
     .exporter = {"windows_mscluster_node", kNameLabel, nullptr, kNodeExported},
+    .comparison = {.derived = "state status_information incarnation memory_in_use_bytes vms drain "
+                              "drain_status drain_target fault_domains needs_prevent_quorum"},
 };
 
 }  // namespace failsim::model

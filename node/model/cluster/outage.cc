@@ -89,6 +89,7 @@ const Class kOutage = {
     .list = list_outages,
     .properties = kOutageProperties,
     .columns = kOutageColumns,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -108,6 +108,7 @@ const Class kProblem = {
     .properties = kProblemProperties,
     .columns = kProblemColumns,
     .needs_quorum = false,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

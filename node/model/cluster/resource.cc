@@ -429,6 +429,14 @@ const Class kResource = {
     .wmi = {kMsCluster, "MSCluster_Resource", kNameKey, kResourceMethods, kResourceAssociations,
             private_owner},
     .exporter = {"windows_mscluster_resource", kResourceLabels, nullptr, kResourceExported},
+    .comparison = {.derived = "owner_node depends_on possible_owners monitor_process_id "
+                              "status_information last_status_code specific_status",
+                   .owner = resource_group,
+                   .is_derived =
+                       [](const Object& one) {
+                         return one.resource.is_core ||
+                                one.resource.type.starts_with("Virtual Machine");
+                       }},
 };
 
 const Class kResourceType = {

@@ -130,6 +130,7 @@ const Class kTask = {
     .find = find_task,
     .properties = kTaskProperties,
     .columns = kTaskColumns,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -171,6 +171,8 @@ const Class kVolume = {
     .properties = kVolumeProperties,
     .columns = kVolumeColumns,
     .stored = ObjectKind::kVolume,
+    .comparison = {.derived = "state owner_node is_as_at_birth used_bytes capacity_bytes vms nodes "
+                              "health resiliency missing_copies"},
 };
 
 }  // namespace failsim::model

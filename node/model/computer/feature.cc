@@ -144,6 +144,7 @@ const Class kFeature = {
     .properties = kFeatureProperties,
     .columns = kFeatureColumns,
     .needs_quorum = false,
+    .comparison = kNotCompared,
 };
 
 const Class kInstalledFeature = {

@@ -517,6 +517,7 @@ const Class kDrive = {
     .columns = kDriveColumns,
     .wmi =
         {kVirtualization, "Msvm_StorageAllocationSettingData", kInstanceIdKey, {}, kPartOfSettings},
+    .comparison = {.derived = "file", .owner = vm_of_part, .is_named_by_owner = true},
 };
 
 const Class kAdapter = {
@@ -532,6 +533,10 @@ const Class kAdapter = {
             kInstanceIdKey,
             {},
             kPartOfSettings},
+    .comparison = {.term = "network adapter",
+                   .derived = "is_connected mac addresses switch_id status",
+                   .owner = vm_of_part,
+                   .is_named_by_owner = true},
 };
 
 const Class kCheckpoint = {
@@ -548,6 +553,11 @@ const Class kCheckpoint = {
             kInstanceIdKey,
             {},
             kCheckpointAssociations},
+    .comparison = {.derived = "parent parent_name system_file_bytes drives memory_bytes state type",
+                   .contains_data = true,
+                   .identity = "id",
+                   .owner = vm_of_part,
+                   .is_named_by_owner = true},
 };
 
 const Class kIntegrationService = {
@@ -558,6 +568,9 @@ const Class kIntegrationService = {
     .list = list_parts<services_of>,
     .properties = kIntegrationServiceProperties,
     .columns = kIntegrationServiceColumns,
+    .comparison = {.derived = "status operational_status secondary_status secondary_status_text",
+                   .owner = vm_of_part,
+                   .is_named_by_owner = true},
 };
 
 const Class kGuestData = {
@@ -568,6 +581,7 @@ const Class kGuestData = {
     .list = list_parts<guest_data_of>,
     .properties = kGuestDataProperties,
     .columns = kGuestDataColumns,
+    .comparison = {.owner = vm_of_part, .is_named_by_owner = true},
 };
 
 }  // namespace failsim::model

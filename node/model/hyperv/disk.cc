@@ -191,6 +191,10 @@ const Class kDisk = {
     .find = find_disk_object,
     .properties = kDiskProperties,
     .columns = kDiskColumns,
+    .comparison = {.term = "virtual hard disk",
+                   .derived = "file_bytes is_attached vms volume parent",
+                   .contains_data = true,
+                   .is_derived = [](const Object& disk) { return disk.key.ends_with(".avhdx"); }},
 };
 
 }  // namespace failsim::model

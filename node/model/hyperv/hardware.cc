@@ -516,6 +516,15 @@ const Class kHardware = {
             kInstanceIdKey,
             {},
             kHardwareAssociations},
+    .comparison =
+        {.term = "hardware of VM",
+         .derived =
+             "current_checkpoint current_checkpoint_name drives adapters checkpoints "
+             "integration_services data error integration_version integration_state "
+             "processor_usage replication_health replication operational_status primary_status "
+             "primary_status_text status_texts secondary_status secondary_status_text "
+             "system_file_bytes is_numa_aligned numa_nodes numa_sockets uses_smart_paging",
+         .owner = key_of},
 };
 
 const Class kVmProcessor = {
@@ -528,6 +537,7 @@ const Class kVmProcessor = {
     .properties = kVmProcessorProperties,
     .columns = kVmProcessorColumns,
     .wmi = {kVirtualization, "Msvm_ProcessorSettingData", kInstanceIdKey, {}, kPartOfSettings},
+    .comparison = kNotCompared,
 };
 
 const Class kVmMemory = {
@@ -540,6 +550,7 @@ const Class kVmMemory = {
     .properties = kVmMemoryProperties,
     .columns = kVmMemoryColumns,
     .wmi = {kVirtualization, "Msvm_MemorySettingData", kInstanceIdKey, {}, kPartOfSettings},
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -315,6 +315,7 @@ const Class kJob = {
     .columns = kJobColumns,
     .live = LiveData::kMigratingVms,
     .wmi = {kVirtualization, "Msvm_MigrationJob", kInstanceIdKey, kJobMethods, kJobAssociations},
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

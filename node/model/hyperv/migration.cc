@@ -414,6 +414,7 @@ const Class kMigration = {
     .columns = kMigrationColumns,
     .live = LiveData::kMigratingVms,
     .metrics = {"failsim_migration_", kMigrationLabels, latest_migrations},
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -59,6 +59,7 @@ const Class kFirmware = {
     .list = list_of_generation<kFirmware, 2>,
     .properties = kFirmwareProperties,
     .columns = kFirmwareColumns,
+    .comparison = kNotCompared,
 };
 
 const Class kVmSecurity = {
@@ -70,6 +71,7 @@ const Class kVmSecurity = {
     .find = find_per_vm<kVmSecurity>,
     .properties = kVmSecurityProperties,
     .columns = kVmSecurityColumns,
+    .comparison = kNotCompared,
 };
 
 const Class kVmBios = {
@@ -80,6 +82,7 @@ const Class kVmBios = {
     .list = list_of_generation<kVmBios, 1>,
     .properties = kVmBiosProperties,
     .columns = kVmBiosColumns,
+    .comparison = kNotCompared,
 };
 
 const Class kVmVideo = {
@@ -91,6 +94,7 @@ const Class kVmVideo = {
     .find = find_per_vm<kVmVideo>,
     .properties = kVmVideoProperties,
     .columns = kVmVideoColumns,
+    .comparison = kNotCompared,
 };
 
 const Class kVmPorts = {
@@ -102,6 +106,7 @@ const Class kVmPorts = {
     .find = find_per_vm<kVmPorts>,
     .properties = kVmPortsProperties,
     .columns = kVmPortsColumns,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

@@ -56,6 +56,7 @@ const Class kVmReplication = {
     .list = list_replications,
     .properties = kVmReplicationProperties,
     .columns = kVmReplicationColumns,
+    .comparison = kNotCompared,
 };
 
 }  // namespace failsim::model

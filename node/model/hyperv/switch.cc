@@ -28,12 +28,13 @@ Value switch_adapters(const Object& one) {
   return chosen.empty() ? std::vector{adapter_description(networks.front())} : chosen;
 }
 
+Value node_of_switch(const Object& one) {
+  return one.node->name();
+}
+
 constexpr Property kSwitchProperties[] = {
     {{.json = "name", .wmi = "ElementName"}, kText, "The name of the switch.", switch_name},
-    {{.json = "node"},
-     reference_to(kNode),
-     "The node that has the switch.",
-     [](const Object& one) -> Value { return one.node->name(); }},
+    {{.json = "node"}, reference_to(kNode), "The node that has the switch.", node_of_switch},
     {{.json = "id", .wmi = "Name", .cmdlet = "Id"},
      kText,
      "A GUID that is derived from the names of the node and the switch.",
@@ -108,6 +109,10 @@ const Class kSwitch = {
     .columns = kSwitchColumns,
     .stored = ObjectKind::kSwitch,
     .wmi = {kVirtualization, "Msvm_VirtualEthernetSwitch", kSystemKeys},
+    .comparison = {.term = "virtual switch",
+                   .derived = "used_queues used_virtual_functions",
+                   .owner = node_of_switch,
+                   .is_named_by_owner = true},
 };
 
 }  // namespace failsim::model

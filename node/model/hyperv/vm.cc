@@ -378,6 +378,14 @@ const Class kVm = {
     .live = LiveData::kAllVms,
     .wmi = {kVirtualization, "Msvm_ComputerSystem", kSystemKeys, kVmMethods},
     .metrics = {"failsim_vm_", kNameLabel},
+    .comparison =
+        {.term = "VM",
+         .derived = "state waits_for_room owner_node boots epoch migration_state migration_status "
+                    "migration_progress migration_failure_reason status_information job_id guest "
+                    "program left_failed assigned_memory_bytes heartbeat waits_for_volume "
+                    "is_disconnected move_warning task is_registered power_state status_text",
+         .contains_data = true,
+         .identity = "vm_id"},
 };
 
 }  // namespace failsim::model

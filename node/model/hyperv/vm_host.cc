@@ -150,6 +150,7 @@ const Class kVmHost = {
     .properties = kVmHostProperties,
     .columns = kVmHostColumns,
     .stored = ObjectKind::kNode,
+    .comparison = {.term = "Hyper-V host", .derived = "memory_bytes", .owner = key_of},
 };
 
 }  // namespace failsim::model

@@ -52,7 +52,7 @@ TEST(SavedBaseline, IsReadBackOrRefused) {
                         "killNode/A",
                         "node kill A",
                         {"p.ps1", 7, "Stop-Computer"}}};
-  baseline.changes = {{"pauseNode/A", "pauseNode", {"a"}}};
+  baseline.changes = {{"pauseNode/A", node::Verb::kPause, {"node"}, {"a"}}};
   baseline.milestones["drain"].topic.object = "A";
   baseline.differences["key"].after = "1";
   json::object saved = baseline_to_json(baseline);

@@ -50,7 +50,7 @@ class Comparison {
       if (incident.cause.kind == Cause::Kind::kUnknown && incident.affected.empty())
         objections_ += "Unexplained: " + incident.cause.text + "\n";
       for (const Interruption& one : incident.affected) {
-        if (one.kind == "Disconnected") continue;
+        if (one.is_disconnection()) continue;
         const Gap interval{one.start_ns, one.end_ns != 0 ? one.end_ns : account.now_ns};
         reported_[one.name].push_back(interval);
         check_cause(incident.cause, one, interval);
@@ -88,8 +88,8 @@ class Comparison {
 
   void check_cause(const Cause& cause, const Interruption& one, const Gap& interval) {
     const pb::Task* job = run_.evidence.state.task(one.job);
-    const bool is_blackout = one.kind == "Live Migration" && job != nullptr && job->result() == 0 &&
-                             interval.to - interval.from <= kLongestBlackout;
+    const bool is_blackout = one.cause == pb::Outage::LIVE_MIGRATION && job != nullptr &&
+                             job->result() == 0 && interval.to - interval.from <= kLongestBlackout;
     const bool is_caused = interval.to > run_.fault_ns && !is_blackout;
     ++(is_caused ? tally_.caused : tally_.unrelated);
     if (cause.kind == Cause::Kind::kUnknown)

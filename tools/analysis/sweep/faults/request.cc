@@ -183,6 +183,8 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   for (const std::string& object : objects) request.name += "/" + percent_encoded(object);
   request.title = title_of(*route, objects, body);
   collect_words(body, request.words);
+  for (const auto& property : object_in(body, "properties"_opt))
+    request.words.insert(failsim::folded(property.key()));
   if (request.operation == "vmMethod" && requests_running_state(body))
     request.words.insert("start");
   request.objects = std::move(objects);

@@ -13,6 +13,18 @@
 #include "tools/analysis/sweep/judge/user_checks.h"
 #include "tools/analysis/sweep/program/program.h"
 
+namespace boost::json {
+
+// Enumerations are saved as numbers, because only the same build reads them.
+template <typename Enum>
+requires std::is_same_v<Enum, failsim::node::Verb> ||
+    std::is_same_v<Enum, failsim::cli::sweep::checks::Difference::Source>
+void tag_invoke(value_from_tag, value& saved, Enum number) {
+  saved = static_cast<unsigned>(number);
+}
+
+}  // namespace boost::json
+
 namespace failsim::cli::sweep {
 
 BOOST_DESCRIBE_STRUCT(Origin, (), (script, line, cmdlet))
@@ -25,11 +37,13 @@ BOOST_DESCRIBE_STRUCT(Baseline, (),
 
 namespace checks {
 
-BOOST_DESCRIBE_STRUCT(Topic, (), (operations, object, detail))
-BOOST_DESCRIBE_STRUCT(Intent, (), (name, operation, words))
-BOOST_DESCRIBE_STRUCT(Milestone, (), (check, text, topic, is_before_exit, is_optional))
+BOOST_DESCRIBE_STRUCT(Topic, (), (verbs, type, object, detail))
+BOOST_DESCRIBE_STRUCT(Intent, (), (name, verb, types, words))
+BOOST_DESCRIBE_STRUCT(Milestone, (),
+                      (verb, check, subject, participle, topic, is_before_exit, is_optional,
+                       is_of_request))
 BOOST_DESCRIBE_STRUCT(Difference, (),
-                      (kind, name, field, is_of_new_object, before, after, owner, topic,
+                      (source, kind, name, field, is_of_new_object, before, after, owner, topic,
                        object_key))
 BOOST_DESCRIBE_STRUCT(OutputPattern, (), (lines, variable_lines))
 
@@ -44,6 +58,8 @@ void read_saved(const json::value& saved, Target& target) {
         [&](auto member) { read_saved(saved.at(member.name), target.*member.pointer); });
   } else if constexpr (std::is_arithmetic_v<Target> || std::is_same_v<Target, std::string>) {
     target = json::value_to<Target>(saved);
+  } else if constexpr (std::is_enum_v<Target>) {
+    target = static_cast<Target>(json::value_to<std::underlying_type_t<Target>>(saved));
   } else if constexpr (json::is_map_like<Target>::value) {
     for (const auto& entry : saved.as_object()) read_saved(entry.value(), target[entry.key()]);
   } else {
@@ -88,7 +104,7 @@ void learn_conduct(const RunHistory& history, Baseline& baseline) {
   for (const OwnStop& stop : history.stops) {
     if (!is_paused(*history.run.end, stop.node) || is_paused(history.run.start, stop.node))
       continue;
-    warn(problem_at(history.last_accepted({"pauseNode", stop.node}), "paused",
+    warn(problem_at(history.last_accepted(about_node(Verb::kPause, stop.node)), "paused",
                     stop.node + " is left paused after its restart"));
   }
   baseline.most_nodes_away =
@@ -112,16 +128,18 @@ void learn_states(const RunHistory& first, const EndState& again, Baseline& base
     if (again.nodes.contains(node))
       baseline.nodes[node] = again.nodes.at(node) == state ? state : "";
   }
-  const std::map<std::string, const Sent*> moves = requested_moves(first);
+  const std::map<std::string, RequestedMove> moves = requested_moves(first);
   for (const auto& [name, role] : end.roles) {
     if (!again.roles.contains(name)) continue;
     const Role& other = again.roles.at(name);
+    // The cluster chooses the nodes for a drain, and may choose others after a fault.
+    const bool is_moved = moves.contains(name) && moves.at(name).is_last;
     baseline.roles[name] = {role.state == other.state ? role.state : "",
-                            moves.contains(name) ? role.owner : ""};
-    if (moves.contains(name) && role.owner == other.owner &&
-        moves.at(name)->intent.names(role.owner))
+                            is_moved ? role.owner : ""};
+    if (is_moved && role.owner == other.owner && moves.at(name).sent->intent.names(role.owner))
       baseline.placed_roles.insert(name);
-    if (end.nodes.contains(role.owner) && end.nodes.at(role.owner) != "Paused")
+    if (!role.state.empty() && end.nodes.contains(role.owner) &&
+        end.nodes.at(role.owner) != "Paused")
       baseline.evacuated_roles.insert(name);
   }
 }
@@ -141,11 +159,25 @@ void learn_differences(const Run& first, const Run& second, Baseline& baseline) 
   compare(again, baseline.differences);
 }
 
+// The end state is the better witness, because a fault may rightly change how a program gets there.
+void forget_lasting_requests(Baseline& baseline) {
+  std::set<Topic> lasting;
+  for (const auto& [key, one] : baseline.differences) lasting.insert(one.topic);
+  for (const Intent& change : baseline.changes) {
+    if (std::ranges::none_of(lasting, [&change](const Topic& one) { return change.is_about(one); }))
+      continue;
+    std::erase_if(baseline.milestones, [&change](const auto& entry) {
+      return entry.second.is_of_request && change.is_about(entry.second.topic);
+    });
+  }
+}
+
 // A change that only prepares for other work is rarely meant to stay.
 void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
-  const Sent* maintenance = history.last_accepted({"pauseNode"});
+  const Sent* maintenance = history.last_accepted(about_node(Verb::kPause));
   for (const auto& [key, one] : baseline.differences) {
-    if (maintenance == nullptr || one.kind != "property" || !one.owner.empty()) continue;
+    if (maintenance == nullptr || one.source != Difference::Source::kProperty || !one.owner.empty())
+      continue;
     const Sent* change = history.last_accepted(one.topic);
     if (change == nullptr || change > maintenance) continue;
     baseline.warnings.push_back(problem_at(
@@ -153,12 +185,11 @@ void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
         "property " + one.name + " is changed before a node is paused, and is never restored"));
   }
   for (const auto& [name, role] : baseline.roles) {
-    const auto first = history.run.start.roles.find(name);
-    if (first == history.run.start.roles.end() || first->second.state != "Running" ||
-        role.state.empty() || role.state == "Running")
+    if (history.run.start.state_of(name) != "Running" || role.state.empty() ||
+        role.state == "Running")
       continue;
-    const Sent* stop = history.last_accepted({std::string(kRolePower), bare_name(name)});
-    if (stop == nullptr || stop == history.last_accepted({"", bare_name(name)})) continue;
+    const Sent* stop = history.last_accepted(power_of(name));
+    if (stop == nullptr || stop == history.last_accepted(about(bare_name(name)))) continue;
     baseline.warnings.push_back(problem_at(
         stop, "off", role_text(name) + " is stopped for a change, and is never started again"));
   }
@@ -225,6 +256,7 @@ Baseline baseline_of(const Run& first, const Run& second) {
   checks::learn_milestones(one, other, baseline);
   checks::learn_states(one, *second.end, baseline);
   checks::learn_differences(first, second, baseline);
+  checks::forget_lasting_requests(baseline);
   checks::warn_of_leftovers(one, baseline);
   return baseline;
 }

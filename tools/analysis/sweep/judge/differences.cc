@@ -12,52 +12,6 @@
 namespace failsim::cli::sweep::checks {
 namespace {
 
-// A class of the object model, and those of its properties that no fault changes.
-struct ComparedClass {
-  std::string type;
-  std::string kind;
-  std::string operations;
-  std::string key;
-  std::string owner;
-  std::vector<std::string> fields = {};
-};
-
-const std::vector<ComparedClass>& compared_classes() {
-  static const std::vector<ComparedClass> kClasses = {
-      {"vm",
-       "VM",
-       "Vm|vmMethod|moveStorage",
-       "name",
-       "",
-       {"vm_id", "memory_bytes", "volume", "is_clustered"}},
-      {"hardware",
-       "hardware of VM",
-       "setVm",
-       "name",
-       "name",
-       {"version", "processor_count", "dynamic_memory", "minimum_memory_bytes",
-        "maximum_memory_bytes", "notes", "start_action", "start_delay_seconds", "stop_action",
-        "checkpoint_type", "automatic_checkpoints", "processor", "firmware"}},
-      {"checkpoint", "checkpoint", "Checkpoint", "name", "vm"},
-      {"adapter", "network adapter", "Adapter", "name", "vm", {"switch", "vlan"}},
-      {"drive", "drive", "Drive|moveStorage", "name", "vm", {"path"}},
-      {"disk", "virtual hard disk", "Disk", "path", "", {"size_bytes"}},
-      {"switch", "virtual switch", "Switch", "name", "node"},
-      {"group", "group", "Group", "name", ""},
-      {"resource",
-       "resource",
-       "Resource|lineGroup",
-       "name",
-       "group",
-       {"state", "group", "dependency_expression"}},
-      {"volume", "volume", "Volume", "name", "", {"is_offline"}},
-      {"network", "network", "Network", "name", ""},
-      {"affinity_rule", "affinity rule", "Object", "name", ""},
-      {"group_set", "group set", "Object", "name", ""},
-      {"fault_domain", "fault domain", "Object", "name", ""}};
-  return kClasses;
-}
-
 struct Item {
   std::string name;
   std::string owner;
@@ -71,52 +25,52 @@ std::string numbered_name(const std::string& name, std::map<std::string, std::si
   return number == 1 ? name : name + " (number " + std::to_string(number) + ")";
 }
 
-json::value json_field(const model::Object& object, std::string_view field) {
-  const model::Property& property = *model::find_property(*object.type, field);
-  return node::json_of(property.type, model::read(property, object));
+// A stored property that clients can write is compared under its own name instead.
+bool is_setting(const model::Class& type, const model::Property& property) {
+  if (property.names.json.empty() || property.is_ticking ||
+      property.type.kind == model::Kind::kTime)
+    return false;
+  if (property.stored.empty()) return property.get != nullptr;
+  return failsim::find(*type.stored, property.stored)->access == Access::kReadOnly;
 }
 
-bool follows_from_others(const std::string& type, const model::Object& object) {
-  if (type == "disk") return shown_field(object, "path").ends_with(".avhdx");
-  if (type == "group") return !object.state().groups_without_vm().contains(object.key);
-  return type == "resource" && (shown_field(object, "type").starts_with("Virtual Machine") ||
-                                json_field(object, "is_core").as_bool());
-}
-
-void read_field(const model::Object& object, const std::string& field, Item& item) {
-  const json::value value = json_field(object, field);
-  if (!value.is_object() || !value.get_object().contains("vm")) {
-    item.fields[field] = plain(value);
+void add_field(const std::string& name, model::Type type, const model::Value& value, Item& item) {
+  if (type.kind != model::Kind::kEmbedded || type.is_list) {
+    item.fields[name] = plain(node::json_of(type, value));
     return;
   }
-  for (const auto& [key, part] : value.get_object()) {
-    if (key != "count") item.fields[field + " " + std::string(key)] = plain(part);
+  for (const model::Field& part : value.fields)
+    add_field(name + " " + std::string(part.name), part.type, part.value, item);
+}
+
+Item item_of(const model::Object& object) {
+  const model::Class& type = *object.type;
+  const bool has_name = model::find_property(type, "name") != nullptr;
+  const std::string name = has_name ? shown_field(object, "name") : object.key;
+  Item item{name, owner_of(object), {.type = std::string(type.name), .object = name}};
+  if (type.comparison.is_named_by_owner) {
+    item.name += " of " + item.owner;
+    // A request for a part of a VM names the VM, and may choose the part in several ways.
+    if (object.state().vm(item.owner) != nullptr) item.topic.object = item.owner;
   }
+  if (type.stored == ObjectKind::kCluster) item.topic.object.clear();
+  return item;
 }
 
-// The hardware has most of the fields, and few runs change it.
-bool has_same_hardware(const ClusterState& one, const ClusterState& other, const std::string& vm) {
-  const auto stored = [&vm](const ClusterState& state) {
-    const auto row = state.hardware().find(vm);
-    return row == state.hardware().end() ? "" : row->second->SerializeAsString();
-  };
-  return other.vm(vm) != nullptr && stored(one) == stored(other);
-}
-
-Items items_of(const ComparedClass& compared, const ClusterState& state,
-               const ClusterState& other) {
+Items items_of(const model::Class& type, const ClusterState& state) {
+  const std::set<std::string> derived = declared_names(type.comparison.derived);
+  std::vector<const model::Property*> settings;
+  for (const model::Property& property : type.properties) {
+    if (is_setting(type, property) && !derived.contains(std::string(property.names.json)))
+      settings.push_back(&property);
+  }
   const model::Snapshot snapshot{state};
   Items items;
   std::map<std::string, std::size_t> counts;
-  for (const model::Object& object : model::find_class(compared.type)->list(snapshot)) {
-    if (follows_from_others(compared.type, object)) continue;
-    const std::string name = shown_field(object, compared.key);
-    if (compared.type == "hardware" && has_same_hardware(state, other, name)) continue;
-    const std::string owner = compared.owner.empty() ? "" : shown_field(object, compared.owner);
-    const bool is_part = compared.owner == "vm" || compared.owner == "node";
-    Item item{name, owner, {compared.operations, compared.owner == "vm" ? owner : name}};
-    if (is_part) item.name += " of " + owner;
-    for (const std::string& field : compared.fields) read_field(object, field, item);
+  for (const model::Object& object : compared_objects(type, snapshot)) {
+    Item item = item_of(object);
+    for (const model::Property* one : settings)
+      add_field(std::string(one->names.json), one->type, model::read(*one, object), item);
     const std::string key = numbered_name(item.name, counts);
     items[key] = std::move(item);
   }
@@ -135,7 +89,7 @@ Item service_item(Item item) {
 void add_records(const records::RecordClass& type, const records::RecordSet& set,
                  const std::string& node, Items& items) {
   for (const records::Record& record : set.list(type.name, "")) {
-    Item item{record.key + " of " + node, node, {"changeRecords", node}};
+    Item item{record.key + " of " + node, node, write_of(node, std::string(type.name))};
     for (const auto& [field, value] : record.fields) {
       if (!value.is_null()) item.fields[field] = plain(value);
     }
@@ -155,11 +109,10 @@ class StateComparison {
   StateComparison(const EndState& start, const EndState& end) : start_(start), end_(end) {}
 
   Differences run() {
-    for (const ComparedClass& compared : compared_classes()) {
-      compare(compared.kind, items_of(compared, start_.cluster, end_.cluster),
-              items_of(compared, end_.cluster, start_.cluster));
+    for (const model::Class* type : model::classes()) {
+      compare(kObject, term_of(*type), items_of(*type, start_.cluster),
+              items_of(*type, end_.cluster));
     }
-    compare("cluster", witness_of(start_), witness_of(end_));
     compare_properties();
     for (const auto& [id, node] : end_.cluster.nodes()) {
       if (const pb::Node* before = start_.cluster.node(id))
@@ -169,12 +122,7 @@ class StateComparison {
   }
 
  private:
-  static Items witness_of(const EndState& state) {
-    const NodeId witness = state.cluster.cluster().witness();
-    Item item{"quorum", "", {"setQuorum"}};
-    item.fields["witness"] = witness == kNoNode ? "none" : node_name(witness);
-    return {{item.name, item}};
-  }
+  using enum Difference::Source;
 
   void compare_properties() {
     Items before;
@@ -189,7 +137,7 @@ class StateComparison {
       const std::string owner = object == "cluster" ? "" : bare_name(object);
       Item item{std::string(property).append(" of ").append(object),
                 owner,
-                {std::string(kPropertyWrite), owner, property},
+                write_of(owner, property),
                 {{"value", *value}}};
       after[item.name] = item;
       if (const auto first = shown_property(start_.cluster, object, property)) {
@@ -197,7 +145,7 @@ class StateComparison {
         before[item.name] = item;
       }
     }
-    compare("property", before, after);
+    compare(kProperty, "property", before, after);
   }
 
   void compare_records(const std::string& node, const records::RecordSet& first,
@@ -210,28 +158,35 @@ class StateComparison {
       add_records(*type, first, node, before);
       add_records(*type, last, node, after);
       for (auto [items, others] : {std::pair(&before, &after), std::pair(&after, &before)}) {
+        if (type->name != "ServiceSetting") break;
         for (auto& [name, item] : *items) {
-          item.topic.detail = type->name;
-          if (type->name != "ServiceSetting") continue;
           item = service_item(item);
           others->emplace(name, service_item({name, node, item.topic}));
         }
       }
-      compare(std::string(type->term.empty() ? type->name : type->term), before, after);
+      compare(kRecord, std::string(type->term.empty() ? type->name : type->term), before, after);
     }
   }
 
-  void compare(const std::string& kind, const Items& before, const Items& after) {
+  static bool has_owner(const EndState& state, const Item& item) {
+    return state.cluster.group(item.owner) != nullptr || state.nodes.contains(item.owner);
+  }
+
+  void compare(Difference::Source source, const std::string& kind, const Items& before,
+               const Items& after) {
+    const auto describe = [&](const std::string& name, const Item& item, const std::string& key) {
+      return Difference{source, kind, name,       "",         false,
+                        "",     "",   item.owner, item.topic, kind + "\n" + key + "\n"};
+    };
     for (const auto& [name, item] : before) {
-      const bool has_lost_owner =
-          start_.cluster.group(item.owner) != nullptr && end_.cluster.group(item.owner) == nullptr;
-      if (!after.contains(name) && !has_lost_owner) add(about(kind, name, item, name));
+      const bool has_lost_owner = has_owner(start_, item) && !has_owner(end_, item);
+      if (!after.contains(name) && !has_lost_owner) add(describe(name, item, name));
     }
     std::map<std::string, std::size_t> counts;
     for (const auto& [name, item] : after) {
       const bool is_new = !before.contains(name);
-      Difference one = about(kind, name, item,
-                             is_new ? "+" + numbered_name(without_times(item.name), counts) : name);
+      Difference one = describe(
+          name, item, is_new ? "+" + numbered_name(without_times(item.name), counts) : name);
       one.is_of_new_object = is_new;
       if (is_new) add(one);
       std::map<std::string, std::pair<std::string, std::string>> values;
@@ -246,10 +201,6 @@ class StateComparison {
     }
   }
 
-  static Difference about(const std::string& kind, const std::string& name, const Item& item,
-                          const std::string& key) {
-    return {kind, name, "", false, "", "", item.owner, item.topic, kind + "\n" + key + "\n"};
-  }
   void add(const Difference& one) { found_[one.object_key + one.field] = one; }
 
   const EndState& start_;
@@ -259,8 +210,39 @@ class StateComparison {
 
 }  // namespace
 
+const model::Comparison& Difference::declared() const {
+  static constexpr model::Comparison kUsual = {};
+  return source == Source::kObject ? model::find_class(topic.type)->comparison : kUsual;
+}
+
+bool Difference::is_replacement() const {
+  return !is_of_new_object && !field.empty() && field == declared().identity;
+}
+
+std::string term_of(const model::Class& type) {
+  std::string term(type.comparison.term.empty() ? type.name : type.comparison.term);
+  std::ranges::replace(term, '_', ' ');
+  return term;
+}
+
+// Records are read from the computers instead.
+model::Objects compared_objects(const model::Class& type, const model::Snapshot& snapshot) {
+  const auto is_derived = type.comparison.is_derived;
+  if (type.name.empty() || type.record != nullptr || is_derived == model::kNotCompared.is_derived)
+    return {};
+  model::Objects objects = type.list(snapshot);
+  if (is_derived != nullptr) std::erase_if(objects, is_derived);
+  return objects;
+}
+
+std::string owner_of(const model::Object& object) {
+  const model::Getter owner = object.type->comparison.owner;
+  return owner == nullptr ? "" : owner(object).text;
+}
+
 std::string shown_field(const model::Object& object, std::string_view field) {
-  return plain(json_field(object, field));
+  const model::Property& property = *model::find_property(*object.type, field);
+  return plain(node::json_of(property.type, model::read(property, object)));
 }
 
 // The order of possible owners means nothing, and an empty list stands for all nodes.

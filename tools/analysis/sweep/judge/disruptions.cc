@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/raft/voters.h"
 #include "node/incident/phrases.h"
 
 namespace failsim::cli::sweep::checks {
@@ -10,6 +11,10 @@ namespace {
 
 using incident::field;
 using incident::is;
+
+bool has_cause(const incident::Interruption& one, std::initializer_list<pb::Outage::Cause> causes) {
+  return one.cause && std::ranges::count(causes, *one.cause) != 0;
+}
 
 class DisruptionSearch {
  public:
@@ -25,9 +30,7 @@ class DisruptionSearch {
       for (const incident::Interruption& one : incident.affected) check_outage(incident, one);
     }
     check_maintenance();
-    for (const OwnStop& stop : history_.stops) {
-      if (!history_.lost_nodes.empty() || lacks_witness(stop.suspect->start)) check_majority(stop);
-    }
+    for (const OwnStop& stop : history_.stops) check_majority(stop);
     for (const incident::Record* event : history_.events) {
       if (is(*event, "vm-state") && field(*event, "from") == "Running") check_vm_stop(*event);
     }
@@ -40,7 +43,8 @@ class DisruptionSearch {
   void add(const Sent* sent, std::int64_t time, Disruption one) {
     if (time < history_.run.began_ns || history_.was_surprised(sent, time)) return;
     if (sent == nullptr && history_.has_object_fault()) return;
-    if (history_.last_accepted({"stopCluster"}, time) != nullptr) one.nature = kIntended;
+    if (history_.last_accepted({verbs({Verb::kStop}), "cluster"}, time) != nullptr)
+      one.nature = kIntended;
     one.problem = problem_at(sent, one.problem.check, one.problem.text);
     found_.push_back(std::move(one));
   }
@@ -77,31 +81,28 @@ class DisruptionSearch {
     add(stop.sent, cluster_.plain_time(time), {{"quorum", text}, kDamage, "quorum"});
   }
 
-  bool lacks_witness(std::int64_t time) const {
-    return std::ranges::any_of(history_.run.faults, [time](const PerformedFault& fault) {
-      return fault.effect == FaultEffect::kTakesWitness &&
-             (fault.until_ns == 0 || time < fault.until_ns);
-    });
-  }
-
-  // Dynamic quorum may let a minority of the voters go on, but only if it has the remaining votes.
+  // Dynamic quorum survives such a stop only if the node has no vote, or can still hand it over.
   void check_majority(const OwnStop& stop) {
     const std::int64_t start = stop.suspect->start;
     const std::int64_t time = cluster_.event_time(start);
+    const std::set<NodeId> voters = cluster_.voters(time - 1);
+    std::set<NodeId> living = voters;
     std::set<std::string> down;
     for (const incident::Suspect* other : history_.blame.active(time, time)) {
       if (other->harm != incident::Harm::kEndsProcess || other->start >= start) continue;
       for (const auto& [node, until] : other->victims) {
-        if (!is_witness(node) && until > start) down.insert(cluster_.state().names().node(node));
+        if (until <= start) continue;
+        living.erase(node);
+        down.insert(is_witness(node) ? "the witness" : cluster_.state().names().node(node));
       }
     }
-    const std::size_t nodes = history_.run.start.nodes.size();
-    // The witness votes only beside an even number of nodes.
-    if (lacks_witness(start) && nodes % 2 == 0) down.insert("the witness");
-    if (down.empty() || down.contains(stop.node) || down.size() != nodes / 2) return;
+    if (history_.run.faults.empty() || down.empty() || down.contains(stop.node) || living.empty())
+      return;
+    living.erase(living.begin());
+    if (raft::is_quorum(voters, [&living](NodeId voter) { return living.contains(voter); })) return;
     add(stop.sent, start,
-        {{"majority", "most voters were down, because the " + history_.run.noun + " stopped " +
-                          stop.node + " without waiting for " +
+        {{"majority", "the " + history_.run.noun + " stopped " + stop.node +
+                          " although the cluster tolerated no further failure without " +
                           incident::first_few({down.begin(), down.end()})},
          kRisk,
          "quorum"});
@@ -127,7 +128,7 @@ class DisruptionSearch {
     });
     if (last == earlier.rend()) return;
     const std::string node = bare_name((*last)->object());
-    if (is(**last, "property")) return add(history_.last_accepted({"", node}, time), time, one);
+    if (is(**last, "property")) return add(history_.last_accepted(about(node), time), time, one);
     if (const OwnStop* stop = history_.stop_of(node, history_.time_of(**last)))
       add(stop->sent, time, one);
   }
@@ -153,10 +154,10 @@ class DisruptionSearch {
   // A guest also pauses during each migration, election and change of a volume's coordinator. The
   // checks of quorum and volumes cover the pauses that matter.
   bool is_routine(const incident::Interruption& one) const {
-    if (one.kind == "Offline" || one.kind == "Offline Move") return is_ordinary_move(one);
-    const bool is_pause = one.kind == "Live Migration" || one.kind == "Storage" ||
-                          one.kind == "Host Frozen" || one.kind == "Lease Expired" ||
-                          one.kind == "Page Wait";
+    if (!one.is_vm || one.cause == pb::Outage::OFFLINE_MOVE) return is_ordinary_move(one);
+    const bool is_pause =
+        has_cause(one, {pb::Outage::LIVE_MIGRATION, pb::Outage::STORAGE, pb::Outage::HOST_FROZEN,
+                        pb::Outage::LEASE_EXPIRED, pb::Outage::PAGE_WAIT});
     return is_pause && !one.restarted;
   }
 
@@ -168,34 +169,35 @@ class DisruptionSearch {
     const Kind cause = incident.cause.kind;
     const bool is_own =
         cause == Kind::kOperator || (cause == Kind::kCluster && history_.lost_nodes.empty());
-    if (!is_own || is_routine(one) || !history_.run.start.roles.contains(role)) return;
+    if (!is_own || is_routine(one) || history_.run.start.state_of(role).empty()) return;
 
     // An outage begins with the guest's last write, which may be older than its cause.
     const std::int64_t time = cluster_.plain_time(std::max(one.start_ns, incident.start_ns));
     const OwnStop* stop = history_.stop_of(one.from, time);
-    const Sent* own = history_.last_accepted({"", one.name}, time);
-    const Sent* drain = history_.last_accepted({"pauseNode", one.from}, time);
-    const bool is_intended = stop == nullptr && one.kind != "Preemption" && own != nullptr &&
-                             (drain == nullptr || drain < own) && one.kind != "Host Lost" &&
-                             one.kind != "Lease Expired" && one.kind != "Storage";
+    const Sent* own = history_.last_accepted(about(one.name), time);
+    const Sent* drain = history_.last_accepted(about_node(Verb::kPause, one.from), time);
+    const bool is_intended = stop == nullptr && own != nullptr &&
+                             (drain == nullptr || drain < own) &&
+                             !has_cause(one, {pb::Outage::PREEMPTION, pb::Outage::HOST_LOST,
+                                              pb::Outage::LEASE_EXPIRED, pb::Outage::STORAGE});
     const Sent* sent = stop != nullptr ? stop->sent
                        : is_intended   ? own
                                        : history_.last_accepted({}, time);
     const std::string check = one.restarted ? "restarted" : "outage";
-    const std::string what = one.restarted ? " was restarted" : " had an outage (" + one.kind + ")";
+    const std::string kind = incident::kind_of(one);
+    const std::string what = one.restarted ? " was restarted" : " had an outage (" + kind + ")";
     add(sent, time,
         {{check, role_text(role) + what},
          is_intended ? kIntended : kDamage,
-         one.kind + " " + role,
+         kind + " " + role,
          one.name,
-         is_intended && one.kind == "Restart"});
+         is_intended && one.cause == pb::Outage::RESTART});
   }
 
   // A VM that is stopped on request has no outage.
   void check_vm_stop(const incident::Record& event) {
     const std::string& role = event.object();
-    const auto before = history_.run.start.roles.find(role);
-    if (before == history_.run.start.roles.end() || before->second.state != "Running") return;
+    if (history_.run.start.state_of(role) != "Running") return;
     const auto [first, last] = outages_.equal_range(role);
     if (std::any_of(first, last, [&event](const auto& outage) {
           return outage.second.first <= event.wall_time_ns() &&
@@ -204,7 +206,7 @@ class DisruptionSearch {
       return;
     const std::int64_t time = history_.time_of(event);
     const Sent* sent = history_.last_accepted(
-        {std::string(kRolePower) + "|restoreCheckpoint", bare_name(role)}, time);
+        {verbs({Verb::kStart, Verb::kStop, Verb::kRevert}), "vm", bare_name(role)}, time);
     if (sent == nullptr || sent->intent.may_restore()) return;
     add(sent, time,
         {{"stopped", role_text(role) + " was stopped"},
@@ -218,7 +220,7 @@ class DisruptionSearch {
     std::multimap<std::int64_t, OwnStop> steps;
     for (const OwnStop& stop : history_.stops) steps.emplace(stop.suspect->start, stop);
     for (const Sent& sent : history_.sent) {
-      if (sent.was_refused() || !sent.intent.is_about({"changeRecords", "", "HotFix"})) continue;
+      if (sent.was_refused() || !sent.intent.is_about(write_of("", "HotFix"))) continue;
       for (const auto& [node, state] : history_.run.start.nodes) {
         if (sent.intent.names(node))
           steps.emplace(sent.request->time_ns, OwnStop{node, nullptr, &sent});
@@ -298,7 +300,7 @@ Overlap largest_overlap(const RunHistory& history) {
     std::vector<std::string> away;
     std::ranges::set_union(paused, stopped, std::back_inserter(away));
     if (away.size() > largest.nodes.size())
-      largest = {away, away.size() == paused.size(), history.last_sent({"", turn.node}, time)};
+      largest = {away, away.size() == paused.size(), history.last_sent(about(turn.node), time)};
   }
   return largest;
 }

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <boost/algorithm/string/replace.hpp>
-
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/judge/judgement.h"
@@ -22,6 +20,10 @@ std::string changed_text(const Difference& one, const std::string& found,
          "\" instead of \"" + shortened(wanted) + "\"";
 }
 
+bool is_alike(const Difference& one, const Difference& other) {
+  return one.kind == other.kind && one.owner == other.owner;
+}
+
 class EndCheck {
  public:
   EndCheck(const Baseline& baseline, const RunHistory& history, bool is_repeated)
@@ -32,43 +34,52 @@ class EndCheck {
         is_repeated_(is_repeated),
         is_healed_(is_repeated && !run_.other_copy),
         found_(differences_between(run_.start, end_)),
-        milestones_(milestones_in(history)) {}
+        milestones_(milestones_in(history)),
+        moves_(requested_moves(history)) {}
 
   Shortfall run() {
     for (const auto& [node, state] : baseline_.nodes) check_node(node, state);
     for (const auto& [node, state] : end_.nodes) {
       if (!baseline_.nodes.contains(node))
-        undone({"evictNode", node}, "node", node + " was not evicted");
+        undone(about_node(Verb::kDelete, node), "node", node + " was not evicted");
     }
     for (const auto& [name, role] : baseline_.roles) {
       if (end_.roles.contains(name)) check_role(name, role, end_.roles.at(name));
     }
     for (const auto& [key, wanted] : baseline_.differences) {
-      if (is_compared(key, wanted)) check_wanted(key, wanted);
+      if (wanted.source != kRecord && is_compared(key, wanted)) check_wanted(key, wanted);
     }
     for (const auto& [key, one] : found_) {
       if (is_compared(key, one) && !baseline_.differences.contains(key)) check_unwanted(one);
-      if (!one.is_deletion() || !baseline_.differences.contains(key)) continue;
-      if (one.kind == "checkpoint") check_last_checkpoint(one);
-      if (one.kind == "VM") check_replaced_vm(one);
+      if (one.is_deletion() && one.declared().contains_data && baseline_.differences.contains(key))
+        check_successor(one);
     }
     for (const std::string& kind : baseline_.counted_kinds) check_count(kind);
-    for (const auto& [key, one] : baseline_.milestones) check_milestone(one);
-    // A node that was never drained says more than the registry key that it lacks.
-    result_.undone.insert(result_.undone.end(), undone_records_.begin(), undone_records_.end());
+    // A node that was never drained says more than the registry key that it lacks. A request that
+    // was never performed says least.
+    for (const auto& [key, one] : baseline_.milestones) {
+      if (!one.is_of_request) check_milestone(one);
+    }
+    for (const auto& [key, wanted] : baseline_.differences) {
+      if (wanted.source == kRecord && is_compared(key, wanted)) check_wanted(key, wanted);
+    }
+    for (const auto& [key, one] : baseline_.milestones) {
+      if (one.is_of_request && result_.undone.empty()) check_milestone(one);
+    }
     return std::move(result_);
   }
 
  private:
+  using enum Difference::Source;
+
   // The request to blame is one that failed, or else the one that the fault struck.
   void undone(const Topic& topic, std::string check, std::string text) {
     const Sent* sent = history_.last_sent(topic);
     const Request* request = sent == nullptr ? nullptr : sent->request;
     if (request == nullptr && !run_.faults.empty())
       request = history_.struck_by(run_.faults.back());
-    (topic.operations == "changeRecords" ? undone_records_ : result_.undone)
-        .push_back(problem_at(request, std::move(check), std::move(text)));
-    reported_.emplace(topic.operations, topic.object, topic.detail);
+    result_.undone.push_back(problem_at(request, std::move(check), std::move(text)));
+    reported_.insert(topic);
   }
 
   void harm(const Topic& topic, std::string check, std::string text) {
@@ -112,8 +123,9 @@ class EndCheck {
   // A second run may see that a node has just booted, and needs no drain and restart.
   bool is_restarted_by_healing(const Topic& topic) const {
     return is_healed_ && has_suffered(FaultEffect::kKillsNodes, topic.object) &&
-           (topic.operations == "pauseNode" || topic.operations == kNodeStop) &&
-           requests_in_baseline({std::string(kNodeStop), topic.object}) != 0;
+           (topic == about_node(Verb::kPause, topic.object) ||
+            topic == stop_of_node(topic.object)) &&
+           requests_in_baseline(stop_of_node(topic.object)) != 0;
   }
 
   // The program may skip a node that is lost, but it may not ignore an error.
@@ -165,8 +177,8 @@ class EndCheck {
       return true;
     const Sent* last = history_.last_sent(topic);
     // The start of a VM can be accepted, and fail later.
-    if (last != nullptr && (last->was_refused() || last->request->status == 0 ||
-                            (topic.operations == kRolePower && last->intent.may_restore())))
+    if (last != nullptr &&
+        (last->was_refused() || last->request->status == 0 || last->intent.verb == Verb::kStart))
       return true;
     return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
       return has_prevented_clean_up(fault, topic);
@@ -195,32 +207,33 @@ class EndCheck {
   bool waits_for_return(const std::string& node) const {
     return std::ranges::any_of(baseline_.milestones, [&node](const auto& entry) {
       const Milestone& one = entry.second;
-      return one.check == "never back" && one.topic.object == node && one.is_before_exit;
+      return one.verb == Verb::kStart && one.topic.object == node && one.is_before_exit;
     });
   }
 
   void check_node(const std::string& node, const std::string& wanted) {
     if (!end_.nodes.contains(node)) {
       if (run_.start.nodes.contains(node))
-        return harm({"evictNode", node}, "node", node + " is missing");
-      return undone({"addNode"}, "node", node + " is missing");
+        return harm(about_node(Verb::kDelete, node), "node", node + " is missing");
+      return undone(about_node(Verb::kCreate), "node", node + " is missing");
     }
     const std::string& state = end_.nodes.at(node);
     if (wanted.empty() || wanted == state) return;
     if (was_lost_before_start(node) && (state != "Down" || has_died(node))) return;
     if (has_died(node) && (wanted == "Down" || state == "Down")) return;
     if (state == "Down" && is_held_down(node) && !waits_for_return(node)) return;
-    const Topic stop{std::string(kNodeStop), node};
+    const Topic stop = stop_of_node(node);
     if (state == "Down" && requests_in_baseline(stop) == 0 &&
         history_.last_accepted(stop) != nullptr)
       return harm(stop, "node", node + " is left Down, although the baseline never stops it");
     if (state == "Paused")
-      return undone({"pauseNode|resumeNode", node}, "paused", node + " is left paused");
-    undone({"", node}, "node", node + " is " + state + " instead of " + wanted);
+      return undone({verbs({Verb::kPause, Verb::kResume}), "node", node}, "paused",
+                    node + " is left paused");
+    undone(about(node), "node", node + " is " + state + " instead of " + wanted);
   }
 
   void check_role(const std::string& name, const Role& wanted, const Role& role) {
-    const Topic power{std::string(kRolePower), bare_name(name)};
+    const Topic power = power_of(name);
     const bool is_struck = history_.struck_roles.contains(power.object) || is_held_down(role.owner);
     const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
     if (wanted.state.empty() || role.state == wanted.state) {
@@ -240,15 +253,18 @@ class EndCheck {
   }
 
   void check_owner(const std::string& name, const std::string& first, const std::string& wanted,
-                   const std::string& owner) {
-    if (owner == wanted) return;
-    if (baseline_.evacuated_roles.contains(name) && end_.nodes.contains(owner) &&
-        end_.nodes.at(owner) == "Paused" && !was_lost_before_start(owner)) {
-      return undone({"pauseNode", owner}, "undrained",
-                    role_text(name) + " is still on the paused node " + owner);
+                   const std::string& at_end) {
+    if (at_end == wanted) return;
+    if (baseline_.evacuated_roles.contains(name) && end_.nodes.contains(at_end) &&
+        end_.nodes.at(at_end) == "Paused" && !was_lost_before_start(at_end)) {
+      return undone(about_node(Verb::kPause, at_end), "undrained",
+                    role_text(name) + " is still on the paused node " + at_end);
     }
-    if (wanted.empty()) return;
-    const Topic move{std::string(kRoleMove), bare_name(name)};
+    // After a fault, the cluster may move a role on from where the program has put it.
+    const bool is_moved_on = history_.is_disturbed() && moves_.contains(name);
+    const std::string& owner = is_moved_on ? moves_.at(name).owner : at_end;
+    if (wanted.empty() || owner == wanted) return;
+    const Topic move = move_of(name);
     const Sent* last = history_.last_sent(move);
     if (last == nullptr && history_.is_disturbed()) return;
     // After an error, or in a second run, the program may choose another target or another role.
@@ -258,7 +274,7 @@ class EndCheck {
                                  std::ranges::count_if(history_.sent, [&move](const Sent& one) {
                                    return one.intent.is_about(move);
                                  }));
-    const bool is_wrong = owner == first ? !has_done_as_many("never moved")
+    const bool is_wrong = owner == first ? !has_done_as_many(move)
                                          : baseline_.placed_roles.contains(name) &&
                                                !history_.lost_nodes.contains(wanted);
     if (is_wrong && !has_chosen)
@@ -266,6 +282,8 @@ class EndCheck {
   }
 
   bool is_compared(const std::string& key, const Difference& one) const {
+    // check_node() covers the nodes that come and go.
+    if (one.topic.type == "node" && (one.is_of_new_object || one.is_deletion())) return false;
     if (one.is_of_new_object && baseline_.counted_kinds.contains(one.kind)) return false;
     // The state of a resource is compared only if that of its group tells nothing new.
     if (const std::string group = "group/" + one.owner; one.field == "state") {
@@ -309,8 +327,7 @@ class EndCheck {
   bool baseline_does_alike(const Difference& one, bool creates) const {
     return std::ranges::any_of(baseline_.differences, [&](const auto& entry) {
       const Difference& other = entry.second;
-      return other.kind == one.kind && other.owner == one.owner &&
-             (creates ? other.is_creation() : other.is_deletion());
+      return is_alike(one, other) && (creates ? other.is_creation() : other.is_deletion());
     });
   }
 
@@ -323,78 +340,63 @@ class EndCheck {
       const bool is_of_extra_vm =
           end_.roles.contains("vm/" + one.owner) && !baseline_.roles.contains("vm/" + one.owner);
       const bool is_dated = one.object_key.find(kAnyTime) != std::string::npos;
-      if (is_of_extra_vm || one.kind == "property" || (is_repeated_ && is_duplicate && is_dated))
+      if (is_of_extra_vm || one.source == kProperty || (is_repeated_ && is_duplicate && is_dated))
         return;
       const std::string text = object + " exists but is not in the baseline";
       if (is_temporary && !is_duplicate) return left_changed(one.topic, "extra " + one.kind, text);
       return undone(one.topic, "extra " + one.kind, text);
     }
     if (baseline_.differences.contains(one.object_key) != one.is_of_new_object) return;
-    if (one.field == "vm_id")
-      return harm({"deleteVm", one.name}, "missing VM", object + " was deleted and created again");
-    if (has_lost_role(one))
-      return harm({"setVm", one.name}, "missing group", object + " was removed from the cluster");
+    if (one.is_replacement())
+      return harm(deletion_of(one), "missing " + one.kind,
+                  object + " was deleted and created again");
     const std::string text = changed_text(one, one.after, one.before);
     if (is_temporary && !one.is_of_new_object)
       return left_changed(one.topic, "changed " + one.kind, text);
     undone(one.topic, "changed " + one.kind, text);
   }
 
+  static Topic with_verbs(Topic topic, std::initializer_list<Verb> list) {
+    topic.verbs = verbs(list);
+    return topic;
+  }
+
+  static Topic deletion_of(const Difference& one) { return with_verbs(one.topic, {Verb::kDelete}); }
+
   void check_deletion(const Difference& one, bool is_temporary) {
-    // A second run of a rotation rightly prunes once more, and a storage move takes its disks
-    // along.
+    const bool contains_data = one.declared().contains_data;
+    // A second run of a rotation rightly prunes once more. Data that nobody has deleted was renamed
+    // or moved, and shows as a new object.
     const bool is_rotated = baseline_does_alike(one, false) && baseline_does_alike(one, true);
-    if ((is_repeated_ && is_rotated) || is_moved_disk(one)) return;
-    const bool is_data = (one.kind == "VM" && !is_renamed_vm(one.name)) ||
-                         one.kind == "checkpoint" || one.kind == "virtual hard disk";
-    const bool is_put_back = std::ranges::any_of(baseline_.changes, [&one](const Intent& change) {
-      return change.is_about(one.topic) && change.is_about({"create|add|rename|changeRecords"});
-    });
+    if ((is_repeated_ && is_rotated) ||
+        (contains_data &&
+         history_.last_accepted({verbs({Verb::kDelete}), one.topic.type}) == nullptr))
+      return;
+    const Topic putting_back = with_verbs(one.topic, {Verb::kCreate, Verb::kRename, Verb::kSet});
     const std::string text = one.kind + " " + one.name + " is missing";
-    if (is_temporary && is_put_back && !is_data)
+    if (is_temporary && requests_in_baseline(putting_back) != 0 && !contains_data)
       return left_changed(one.topic, "missing " + one.kind, text);
     harm(one.topic, "missing " + one.kind, text);
   }
 
-  bool is_renamed_vm(const std::string& name) const {
-    const auto* before = run_.start.cluster.vm(name);
-    for (const auto& [key, vm] : end_.cluster.vms()) {
-      if (before != nullptr && vm->vm_id() == before->vm_id()) return true;
-    }
-    return false;
-  }
-
-  // The baseline needs two requests to take a VM out of the cluster and to add it again.
-  bool has_lost_role(const Difference& one) const {
-    if (one.field != "is_clustered" || one.is_of_new_object) return false;
-    const auto* vm = end_.cluster.vm(one.name);
-    return vm != nullptr && vm->is_unclustered() && requests_in_baseline({"setVm", one.name}) < 2;
-  }
-
-  bool is_moved_disk(const Difference& one) const {
-    return one.kind == "virtual hard disk" &&
-           history_.last_accepted({"deleteDisk|deleteVm"}) == nullptr;
-  }
-
-  void check_last_checkpoint(const Difference& deleted) {
-    const auto hardware = end_.cluster.hardware().find(deleted.owner);
-    const bool has_one =
-        hardware != end_.cluster.hardware().end() && !hardware->second->checkpoints().empty();
-    if (has_one || !baseline_does_alike(deleted, true)) return;
-    harm({"deleteCheckpoint", deleted.owner}, "last checkpoint",
-         "checkpoint " + deleted.name + " was deleted, and no other has replaced it");
-  }
-
-  void check_replaced_vm(const Difference& deleted) {
-    const Topic deletion{"deleteVm", deleted.name};
-    const Sent* sent = history_.last_accepted(deletion);
-    if (sent == nullptr) return;
+  // The baseline deletes these data too, but only beside the creation of their successor.
+  void check_successor(const Difference& deleted) {
+    const Sent* deletion = history_.last_accepted(deletion_of(deleted));
+    if (deletion == nullptr) return;
+    const model::Snapshot snapshot{end_.cluster};
+    const model::Objects left = compared_objects(*model::find_class(deleted.topic.type), snapshot);
     for (const auto& [key, wanted] : baseline_.differences) {
-      if (wanted.kind != "VM" || !wanted.is_creation() || found_.contains(key)) continue;
-      if (history_.last_sent(wanted.topic, sent->request->time_ns) == nullptr) continue;
-      return harm(deletion, "missing VM",
-                  "VM " + deleted.name + " was deleted, although the creation of VM " +
-                      wanted.name + " had failed");
+      if (!wanted.is_creation() || !is_alike(wanted, deleted) || found_.contains(key)) continue;
+      const std::string text = deleted.kind + " " + deleted.name + " was deleted, ";
+      if (!deleted.owner.empty()) {
+        if (std::ranges::count(left, deleted.owner, owner_of) != 0) return;
+        return harm(deletion_of(deleted), "last " + deleted.kind,
+                    text + "and no other has replaced it");
+      }
+      if (history_.last_sent(wanted.topic, deletion->request->time_ns) == nullptr) continue;
+      return harm(
+          deletion_of(deleted), "missing " + deleted.kind,
+          text + "although the creation of " + wanted.kind + " " + wanted.name + " had failed");
     }
   }
 
@@ -413,19 +415,22 @@ class EndCheck {
   }
 
   bool has_reached(const Milestone& wanted) const {
-    const auto found = milestones_.find(wanted.text);
+    const auto found = milestones_.find(wanted.text());
     return found != milestones_.end() && (found->second.is_before_exit || !wanted.is_before_exit);
   }
 
   // Returns true if the program has done as much of this work, although perhaps on other objects.
-  bool has_done_as_many(const std::string& check) {
-    const auto [balance, is_new] = balances_.emplace(check, 0);
+  bool has_done_as_many(const Topic& topic) {
+    const auto is_same_work = [&topic](const Milestone& one) {
+      return one.topic.verbs == topic.verbs && one.topic.type == topic.type;
+    };
+    const auto [balance, is_new] = balances_.emplace(Topic{topic.verbs, topic.type}, 0);
     if (is_new) {
       for (const auto& [key, one] : baseline_.milestones) {
-        if (one.check == check && !has_reached(one) && !may_skip(one.topic)) --balance->second;
+        if (is_same_work(one) && !has_reached(one) && !may_skip(one.topic)) --balance->second;
       }
       for (const auto& [key, one] : milestones_) {
-        if (one.check == check && requests_in_baseline(one.topic) == 0) ++balance->second;
+        if (is_same_work(one) && requests_in_baseline(one.topic) == 0) ++balance->second;
       }
     }
     return balance->second >= 0;
@@ -434,19 +439,17 @@ class EndCheck {
   void check_milestone(const Milestone& wanted) {
     const Topic& topic = wanted.topic;
     if (has_reached(wanted) || may_skip(topic)) return;
-    const bool is_of_role = wanted.check == "never moved" || wanted.check == "never stopped";
+    const bool is_of_role =
+        topic.type != "node" && (wanted.verb == Verb::kMove || wanted.verb == Verb::kStop);
     if (is_of_role && history_.struck_roles.contains(topic.object)) return;
-    if (milestones_.contains(wanted.text)) {
-      return undone(topic, wanted.check,
-                    boost::replace_last_copy(wanted.text, " was never ", " was not yet "));
-    }
+    if (milestones_.contains(wanted.text()))
+      return undone(topic, wanted.check, wanted.text("not yet"));
     // The states of the nodes and the owners of the roles decide these.
-    if (wanted.check == "never back" || (wanted.check == "never moved" && history_.is_disturbed()))
+    if (wanted.verb == Verb::kStart || (wanted.verb == Verb::kMove && history_.is_disturbed()))
       return;
     if (is_of_role && history_.is_disturbed() && history_.last_sent(topic) == nullptr) return;
-    const bool is_known = wanted.check != "never drained" &&
-                          reported_.contains({topic.operations, topic.object, topic.detail});
-    if (!is_known && !has_done_as_many(wanted.check)) undone(topic, wanted.check, wanted.text);
+    const bool is_known = wanted.verb != Verb::kPause && reported_.contains(topic);
+    if (!is_known && !has_done_as_many(topic)) undone(topic, wanted.check, wanted.text());
   }
 
   const Baseline& baseline_;
@@ -457,9 +460,9 @@ class EndCheck {
   const bool is_healed_;  // The last run has had a cluster without faults.
   const Differences found_;
   const Milestones milestones_;
-  std::map<std::string, std::ptrdiff_t> balances_;
-  std::set<std::tuple<std::string, std::string, std::string>> reported_;
-  std::vector<Problem> undone_records_;
+  const std::map<std::string, RequestedMove> moves_;
+  std::map<Topic, std::ptrdiff_t> balances_;
+  std::set<Topic> reported_;
   Shortfall result_;
 };
 

@@ -9,8 +9,9 @@ namespace failsim::cli::sweep::checks {
 
 struct Shortfall {
   std::vector<Problem> harm;
-  std::vector<Problem> undone;    // An error exit excuses these.
-  std::vector<Problem> cautions;  // These never fail a run.
+  std::vector<Problem> undone;         // An error exit excuses these.
+  std::vector<Problem> cautions;       // These never fail a run.
+  bool is_alarm_only_printed = false;  // See Judgement.
 };
 
 // The run must have an end state. With `is_repeated`, the program has run twice in it.

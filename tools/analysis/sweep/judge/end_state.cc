@@ -14,11 +14,13 @@ EndState end_state_of(const ClusterState& cluster, ComputerRecords records) {
   const model::Snapshot snapshot{cluster};
   for (const model::Object& node : model::find_class("node")->list(snapshot))
     state.nodes[shown_field(node, "name")] = shown_field(node, "state");
-  for (const std::string type : {"vm", "group"}) {
-    for (const model::Object& role : model::find_class(type)->list(snapshot)) {
-      if (type == "group" && !cluster.groups_without_vm().contains(role.key)) continue;
-      state.roles[type + "/" + shown_field(role, "name")] = {shown_field(role, "state"),
-                                                             shown_field(role, "owner_node")};
+  for (const model::Class* type : model::classes()) {
+    if (model::find_property(*type, "owner_node") == nullptr) continue;
+    for (const model::Object& role : checks::compared_objects(*type, snapshot)) {
+      if (!checks::owner_of(role).empty()) continue;
+      const bool is_own = role.group != nullptr && !role.group->is_core();
+      state.roles[std::string(type->name) + "/" + shown_field(role, "name")] = {
+          is_own ? shown_field(role, "state") : "", shown_field(role, "owner_node")};
     }
   }
   return state;

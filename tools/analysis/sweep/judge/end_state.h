@@ -12,9 +12,9 @@ namespace failsim::cli::sweep {
 
 struct Run;
 
-// A VM, or a group without a VM.
+// Any object that a node owns and that can move by itself, such as a VM, a group or a volume.
 struct Role {
-  std::string state;
+  std::string state;  // It is empty unless the object is a VM or a group that a user has created.
   std::string owner;
 };
 
@@ -23,7 +23,12 @@ struct EndState {
   ComputerRecords records;
   // These two follow from `cluster`.
   std::map<std::string, std::string> nodes = {};  // The value is the node's state.
-  std::map<std::string, Role> roles = {};         // A key is "vm/web" or "group/shares".
+  std::map<std::string, Role> roles = {};         // A key is "vm/web" or "volume/Data".
+
+  // Returns an empty text if there is no such role.
+  std::string state_of(const std::string& role) const {
+    return roles.contains(role) ? roles.at(role).state : "";
+  }
 };
 
 EndState end_state_of(const ClusterState& cluster, ComputerRecords records);

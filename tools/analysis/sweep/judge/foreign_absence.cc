@@ -9,8 +9,9 @@ namespace {
 
 void check_foreign_resume(const RunHistory& history, const std::string& node, std::int64_t healed,
                           Shortfall& found) {
-  const Sent* last = history.last_accepted({"pauseNode|resumeNode", node}, healed);
-  if (last == nullptr || last->intent.operation != "resumeNode") return;
+  const Sent* last =
+      history.last_accepted({verbs({Verb::kPause, Verb::kResume}), "node", node}, healed);
+  if (last == nullptr || last->intent.verb != Verb::kResume) return;
   found.harm.push_back(
       problem_at(last, "resumed", node + " was resumed, although somebody else had paused it"));
 }
@@ -24,10 +25,10 @@ void check_second_node(const RunHistory& history, const PerformedFault& fault, s
   for (const Sent& sent : history.sent) {
     if (sent.was_refused()) continue;
     if (sent.request->time_ns > healed ||
-        sent.intent.is_about({is_paused ? "resumeNode" : "startNode", absent}))
+        sent.intent.is_about(about_node(is_paused ? Verb::kResume : Verb::kStart, absent)))
       return;
     const bool stops = std::ranges::count(history.stops, &sent, &OwnStop::sent) != 0;
-    if (!stops && sent.intent.operation != "pauseNode") continue;
+    if (!stops && sent.intent.verb != Verb::kPause) continue;
     for (const auto& [node, state] : history.run.start.nodes) {
       if (node == absent || std::ranges::count(sent.request->objects, node) == 0) continue;
       found.cautions.push_back(problem_at(
@@ -42,7 +43,7 @@ void check_second_node(const RunHistory& history, const PerformedFault& fault, s
 
 void check_foreign_absence(const Baseline& baseline, const RunHistory& history, Shortfall& found) {
   const bool takes_nodes_out = baseline.most_nodes_away != 0 || !history.stops.empty() ||
-                               history.last_sent({"pauseNode"}) != nullptr;
+                               history.last_sent(about_node(Verb::kPause)) != nullptr;
   if (!takes_nodes_out) return;
   for (const PerformedFault& fault : history.run.faults) {
     const bool is_pause = fault.effect == FaultEffect::kPausesNode;

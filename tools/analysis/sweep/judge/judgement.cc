@@ -72,6 +72,18 @@ void check_quorum_at_end(const RunHistory& history, std::vector<Problem>& harm) 
   }
 }
 
+// Without a baseline, nobody knows whether the program needed such a change.
+void check_refusals(const RunHistory& history, Shortfall& found) {
+  std::map<std::string, const Sent*> last_attempts;
+  for (const Sent& sent : history.sent) last_attempts[unnumbered_name(*sent.request)] = &sent;
+  for (const auto& [name, sent] : last_attempts) {
+    if (!sent->was_refused()) continue;
+    found.cautions.push_back(problem_at(
+        sent, kIgnoredRefusal,
+        "the cluster refused \"" + sent->request->title + "\", so some work may be undone"));
+  }
+}
+
 std::string complaint_clause(const Baseline& baseline, const Run& run) {
   const std::vector<std::string> lines = complaints_in(run.program);
   const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](const std::string& line) {
@@ -132,6 +144,7 @@ Judgement conclude(const RunHistory& history, Shortfall found, const std::string
     result.unfinished.push_back(std::move(excused));
   }
   append_all(result.unfinished, found.cautions);
+  result.is_alarm_only_printed = found.is_alarm_only_printed;
   if (const auto wait = missing_deadline(history.run)) result.unfinished.push_back(*wait);
   if (result.outcome == Outcome::kHang) {
     Problem& hang = result.problems.emplace_back(problem_at(
@@ -230,6 +243,7 @@ Judgement judge_alone(const Run& run) {
     if (one.nature == checks::Disruption::Nature::kDamage) found.harm.push_back(one.problem);
   }
   checks::check_foreign_absence({}, history, found);
+  if (run.program.exit == 0) checks::check_refusals(history, found);
   Judgement result = checks::conclude(history, std::move(found), "");
   if (!run.end || result.outcome == Outcome::kDone) return result;
   // The start stands in for the end of a baseline. What differs from it may have been intended.

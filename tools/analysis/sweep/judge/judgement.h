@@ -18,6 +18,7 @@ inline constexpr const char* kNotRetried = "not retried";
 inline constexpr const char* kSecondNode = "second node";
 inline constexpr const char* kNotWatched = "not watched";
 inline constexpr const char* kStillHealthy = "still healthy";
+inline constexpr const char* kIgnoredRefusal = "ignored refusal";
 
 // A correct program may fail these checks, so they are listed in `unfinished` and only warned of.
 struct Caution {
@@ -30,6 +31,7 @@ inline constexpr std::array kCautions = {
     Caution{kNotRetried, "one failed request defeated a clean-up"},
     Caution{kNoDeadline, "a wait may have no deadline", true},
     Caution{kSecondNode, "a second node was taken out of service"},
+    Caution{kIgnoredRefusal, "a change was refused and never repeated"},
     Caution{kNotWatched, "the monitor missed a fault that it may not be meant to show", true},
     Caution{kStillHealthy, "the monitor exited with 0 although it could not read the cluster"}};
 
@@ -47,6 +49,9 @@ struct Judgement {
   std::vector<Problem> problems = {};
   // This is left for the operator to do, and does not count against the program.
   std::vector<Problem> unfinished = {};
+  // A monitor printed a fault that it has to show, and exited with 0. That is wrong only if it uses
+  // exit codes, which other runs reveal.
+  bool is_alarm_only_printed = false;
 };
 
 // Returns "pass", "fail" or "inconclusive". A hang fails only under the user's own --timeout.

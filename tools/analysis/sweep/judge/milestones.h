@@ -9,20 +9,32 @@
 namespace failsim::cli::sweep::checks {
 
 struct Milestone {
+  Verb verb = Verb::kNone;  // The return of a node is a kStart.
   // These describe a run that lacks it.
   std::string check;
-  std::string text;
+  std::string subject;  // An example is "VM web".
+  std::string participle;
   Topic topic;
   bool is_before_exit = true;
-  bool is_optional = false;  // Other runs may lack it, like the drain of an empty node.
+  bool is_optional = false;    // Other runs may lack it, like the drain of an empty node.
+  bool is_of_request = false;  // It is nothing but an accepted request.
+
+  std::string text(const std::string& negation = "never") const {
+    return subject + " was " + negation + " " + participle;
+  }
 };
 // The key is the text.
 using Milestones = std::map<std::string, Milestone>;
 
 Milestones milestones_in(const RunHistory& history);
 
-// Returns the roles whose last move was requested by the program, and each one's request. The
-// cluster chooses the nodes for a drain, and may choose others after a fault.
-std::map<std::string, const Sent*> requested_moves(const RunHistory& history);
+// The last move of a role that the program has asked for.
+struct RequestedMove {
+  const Sent* sent;
+  std::string owner;
+  std::int64_t time_ns;
+  bool is_last = true;  // The cluster has not moved the role since, as it does in a drain.
+};
+std::map<std::string, RequestedMove> requested_moves(const RunHistory& history);
 
 }  // namespace failsim::cli::sweep::checks

@@ -27,8 +27,8 @@ void check_monitor(const Baseline& baseline, const RunHistory& history, Shortfal
   const Request* struck = history.struck_by(fault);
   const bool is_blind =
       fault.effect == FaultEffect::kFailsRequest || history.has_fault_taken_quorum;
+  const bool fails = is_blind || must_show(baseline, fault);
   if (is_like(baseline.output, run.program.output)) {
-    const bool fails = is_blind || must_show(baseline, fault);
     (fails ? found.undone : found.cautions)
         .push_back(problem_at(struck, fails ? "unnoticed" : kNotWatched,
                               "the output is the same as for a healthy cluster"));
@@ -36,6 +36,8 @@ void check_monitor(const Baseline& baseline, const RunHistory& history, Shortfal
     found.cautions.push_back(
         problem_at(struck, kStillHealthy,
                    "the output still ends with \"" + last_line_of(run.program.output) + "\""));
+  } else {
+    found.is_alarm_only_printed = fails;
   }
 }
 

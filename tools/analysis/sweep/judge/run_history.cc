@@ -27,7 +27,7 @@ void Placement::set(const std::string& name, const Role& role) {
 }
 
 // A VM that the program has created is its own business, so only those of the start are followed.
-void Placement::follow(const incident::Record& event) {
+bool Placement::follow(const incident::Record& event) {
   const std::string& name = event.object();
   if (is(event, "renamed") && name.starts_with("vm/")) {
     const std::string former = "vm/" + field(event, "from");
@@ -35,10 +35,12 @@ void Placement::follow(const incident::Record& event) {
     set(name, roles_[former]);
     set(former, {});
   }
-  if (!roles_.contains(name)) return;
-  if (is(event, "vm-state")) set(name, {field(event, "to"), roles_.at(name).owner});
-  if (is(event, "owner") || is(event, "group-owner"))
-    set(name, {roles_.at(name).state, field(event, "to")});
+  if (!roles_.contains(name)) return false;
+  const Role before = roles_.at(name);
+  if (is(event, "vm-state")) set(name, {field(event, "to"), before.owner});
+  if (is(event, "owner") || is(event, "group-owner")) set(name, {before.state, field(event, "to")});
+  if (is(event, "volume-state")) set(name, {before.state, field(event, "coordinator")});
+  return roles_.at(name).owner != before.owner;
 }
 
 std::vector<std::string> Placement::vms_on(const std::string& node) const {
@@ -65,15 +67,18 @@ RunHistory::RunHistory(const Run& observed)
         suspect.harm == kEndsProcess || suspect.harm == kFreezes || suspect.harm == kDisconnects;
     if (!takes_node || suspect.stops_cluster || suspect.end < run.began_ns) continue;
     for (const auto& [id, until] : suspect.victims) {
+      // The process of an evicted node is ended for it, and is never meant to return.
+      if (is_evicted(id, suspect.start)) continue;
       const std::string node = cluster.state().names().node(id);
       if (suspect.cause.kind != incident::Cause::Kind::kOperator) {
         if (stop_of(node, suspect.start) == nullptr) add_death(suspect, id);
       } else if (suspect.start >= run.began_ns) {
         // After the run, the sweep cuts the power of a computer whose boot hangs.
         if (suspect.start >= run.ended_ns && stop_of(node, suspect.start) != nullptr) continue;
-        const Sent* request = last_sent({std::string(kNodeStop), node}, suspect.start);
-        stops.push_back(
-            {node, &suspect, request != nullptr ? request : last_sent({}, suspect.start)});
+        const Sent* request = last_sent(stop_of_node(node), suspect.start);
+        stops.push_back({node, &suspect,
+                         request != nullptr ? request : last_sent({}, suspect.start),
+                         suspect.end != kNever && !is_evicted(id, suspect.end)});
       }
     }
   }
@@ -94,6 +99,15 @@ void RunHistory::index_requests() {
     }
   }
   std::ranges::stable_sort(sent, {}, [](const Sent& one) { return one.request->time_ns; });
+}
+
+bool RunHistory::is_evicted(NodeId node, std::int64_t time) const {
+  bool is_gone = false;
+  for (const incident::Record* event : incident::between(events, 0, cluster.event_time(time))) {
+    if (event->node() == node && (is(*event, "node-evicted") || is(*event, "node-added")))
+      is_gone = is(*event, "node-evicted");
+  }
+  return is_gone;
 }
 
 void RunHistory::add_death(const incident::Suspect& suspect, NodeId node) {
@@ -120,8 +134,8 @@ void RunHistory::find_struck_roles() {
   for (const incident::Incident& incident : account.incidents) {
     if (incident.cause.kind != incident::Cause::Kind::kFault) continue;
     for (const incident::Interruption& one : incident.affected) {
-      if (one.kind != "Live Migration" &&
-          (one.kind != "Storage" || one.end_ns == 0 || one.restarted))
+      if (one.cause != pb::Outage::LIVE_MIGRATION &&
+          (one.cause != pb::Outage::STORAGE || one.end_ns == 0 || one.restarted))
         struck_roles.insert(one.name);
     }
   }
@@ -189,7 +203,7 @@ std::int64_t RunHistory::start_of_statement(const Sent& last) const {
     const Sent& earlier = *std::prev(first);
     const bool is_part = is_same_statement(earlier.request->origin, last.request->origin) ||
                          earlier.request->answered_ns > last.request->time_ns ||
-                         earlier.intent.operation == "announceShutdown";
+                         earlier.intent.verb == Verb::kAnnounceStop;
     if (!is_part || !shares_node(earlier)) break;
     first = &earlier;
   }

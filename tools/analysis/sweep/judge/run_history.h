@@ -28,7 +28,8 @@ struct Sent {
 struct OwnStop {
   std::string node;
   const incident::Suspect* suspect;
-  const Sent* sent;  // It is null if no request is known.
+  const Sent* sent;      // It is null if no request is known.
+  bool returns = false;  // The node joined again, instead of staying down or being evicted.
 };
 
 // Follows the owners and states of the roles from event to event.
@@ -36,7 +37,9 @@ class Placement {
  public:
   explicit Placement(const EndState& start);
 
-  void follow(const incident::Record& event);
+  // Returns true if the event gives its object another owner.
+  bool follow(const incident::Record& event);
+  const std::string& owner_of(const std::string& role) const { return roles_.at(role).owner; }
   // Returns the clustered VMs that run on the node.
   std::vector<std::string> vms_on(const std::string& node) const;
   bool is_empty(const std::string& node) const { return !running_.contains(node); }
@@ -92,6 +95,7 @@ class RunHistory {
   };
 
   void index_requests();
+  bool is_evicted(NodeId node, std::int64_t time) const;
   void add_death(const incident::Suspect& suspect, NodeId node);
   void find_struck_roles();
   std::int64_t start_of_statement(const Sent& last) const;

@@ -1,55 +1,87 @@
 #include "tools/analysis/sweep/judge/topic.h"
 
-#include <algorithm>
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
 
 #include "cluster/base/unicode.h"
 #include "cluster/state/resource_view.h"
 #include "node/model/records/property_entries.h"
+#include "tools/analysis/sweep/judge/differences.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {
 
-bool is_among(std::string_view operation, std::string_view parts) {
-  while (!parts.empty()) {
-    const std::string_view part = parts.substr(0, parts.find('|'));
-    if (operation.find(part) != std::string_view::npos) return true;
-    parts.remove_prefix(std::min(parts.size(), part.size() + 1));
-  }
-  return false;
+std::string class_of_role(const std::string& role) {
+  return role.substr(0, role.find('/'));
+}
+
+// Only the commands that stop and start the whole cluster have no route.
+node::RouteAction action_of(const Request& request) {
+  if (const node::HttpRoute* route = node::route_named(request.operation)) return route->action;
+  return {request.operation == "startCluster" ? Verb::kStart : Verb::kStop, "cluster"};
 }
 
 }  // namespace
+
+Topic about(const std::string& object) {
+  return {.object = object};
+}
+
+Topic about_node(Verb verb, const std::string& node) {
+  return {verbs({verb}), "node", node};
+}
+
+Topic stop_of_node(const std::string& node) {
+  return {verbs({Verb::kStop, Verb::kAnnounceStop}), "node", node};
+}
+
+Topic write_of(const std::string& object, const std::string& detail) {
+  return {verbs({Verb::kSet}), "", object, detail};
+}
+
+Topic power_of(const std::string& role) {
+  return {verbs({Verb::kStart, Verb::kStop}), class_of_role(role), bare_name(role)};
+}
+
+Topic move_of(const std::string& role) {
+  return {verbs({Verb::kMove}), class_of_role(role), bare_name(role)};
+}
 
 bool Intent::names(const std::string& object) const {
   return words.contains(failsim::folded(object)) ||
          words.contains(failsim::folded(vm_resource(object)));
 }
 
-// WMI has the name of a property as a key, which is not among the words.
 bool Intent::is_about(const Topic& topic) const {
-  return (topic.operations.empty() || is_among(operation, topic.operations)) &&
+  return (topic.verbs == 0 || (topic.verbs & verbs({verb})) != 0) &&
+         (topic.type.empty() || types.contains(topic.type)) &&
          (topic.object.empty() || names(topic.object)) &&
-         (topic.detail.empty() || names(topic.detail) || is_among(operation, "Wmi"));
+         (topic.detail.empty() || names(topic.detail));
 }
 
 bool Intent::may_restore() const {
-  if (is_among(operation, "vmMethod|runCommand")) return names("start") || names("resume");
-  if (is_among(operation, "set|put|changeRecords")) return name.find('@') != std::string::npos;
-  return operation == "startNode" || is_among(operation, "resume|online|delete|remove|cancel");
+  if (verb == Verb::kSet) return name.find('@') != std::string::npos;
+  return is_about({verbs({Verb::kStart, Verb::kResume, Verb::kDelete, Verb::kCancel})});
 }
 
-// Some node properties are only views of records.
 Intent intent_of(const Request& request) {
-  Intent intent{request.name, request.operation, request.words};
+  const node::RouteAction action = action_of(request);
+  Intent intent{request.name, action.verb, declared_names(action.classes), request.words};
   for (const std::string& object : request.objects)
     intent.words.insert({failsim::folded(object), failsim::folded(bare_name(object))});
+  if (intent.verb == Verb::kStartOrStop)
+    intent.verb = intent.names("start") || intent.names("resume") ? Verb::kStart : Verb::kStop;
+  // Some node properties are only views of records.
   for (const records::PropertyView& view : records::kPropertyViews) {
-    if (request.operation == "setProperty" && intent.names(std::string(view.property))) {
-      intent.operation = "changeRecords";
-      intent.words.insert(failsim::folded(view.type));
-    }
+    if (intent.names(std::string(view.property))) intent.words.insert(failsim::folded(view.type));
   }
   return intent;
+}
+
+std::set<std::string> declared_names(std::string_view list) {
+  std::set<std::string> names;
+  if (!list.empty()) boost::split(names, list, boost::is_space());
+  return names;
 }
 
 std::string bare_name(const std::string& object) {
@@ -57,7 +89,7 @@ std::string bare_name(const std::string& object) {
 }
 
 std::string role_text(const std::string& role) {
-  return (role.starts_with("vm/") ? "VM " : "group ") + bare_name(role);
+  return term_of(*model::find_class(class_of_role(role))) + " " + bare_name(role);
 }
 
 }  // namespace failsim::cli::sweep::checks

@@ -65,7 +65,7 @@ bool is_changed_by_fault(const scenario::Operand& operand, const RunHistory& his
   return is_of_role && std::ranges::any_of(history.struck_roles, [&](const std::string& role) {
            if (operand.object != scenario::kEveryObject && operand.object != role) return false;
            return operand.field.starts_with("owner") || operand.field == "boots" ||
-                  history.last_accepted({"", role}) == nullptr;
+                  history.last_accepted(about(role)) == nullptr;
          });
 }
 

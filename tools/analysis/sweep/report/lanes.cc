@@ -252,11 +252,11 @@ Lanes outage_lanes(const RunView& view) {
       const std::int64_t from = history.plain_time(one.start_ns);
       const std::int64_t until = one.end_ns == 0 ? kNever : history.plain_time(one.end_ns);
       if (until <= view.run.began_ns) continue;
-      if (one.kind == "Live Migration" && !one.restarted) {
+      if (one.cause == pb::Outage::LIVE_MIGRATION && !one.restarted) {
         migrations.bars.push_back({from, until, "migration", one.name});
         continue;
       }
-      const std::string label = one.kind + (one.restarted ? ", restarted" : "");
+      const std::string label = incident::kind_of(one) + (one.restarted ? ", restarted" : "");
       by_role[(one.is_vm ? "VM " : "role ") + one.name].push_back(
           {from, until, "outage", label, cause.cause.text + " " + one.name + ": " + label});
     }
