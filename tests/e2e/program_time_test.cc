@@ -4,9 +4,12 @@
 #include <boost/asio/ip/udp.hpp>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/json/parse.hpp>
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "storage/posix_file.h"
 #include "tests/e2e/running_cluster.h"
 
 namespace failsim::test {
@@ -58,6 +61,8 @@ TEST_P(CommandWithRealWait, FollowsRealTimeOnlyDuringTheWait) {
   const asio::ip::udp::socket datagrams(io, {asio::ip::address_v4::loopback(), 0});
   const asio::local::stream_protocol::acceptor server(io, (base_ / "outside-socket").string());
   ASSERT_EQ(::mkfifo((base_ / "outside-fifo").c_str(), 0600), 0);
+  const FileDescriptor lock(::open((base_ / "outside-lock").c_str(), O_CREAT | O_CLOEXEC, 0600));
+  ASSERT_EQ(::flock(lock.get(), LOCK_EX), 0);
   EXPECT_EQ(run_script("OUTSIDE_PORT=" + std::to_string(datagrams.local_endpoint().port()) +
                            " timeout 1000 " + python("real_waits.py") + " " + GetParam(),
                        "--on virtual --timeout 1h"),
@@ -69,7 +74,7 @@ TEST_P(CommandWithRealWait, FollowsRealTimeOnlyDuringTheWait) {
 INSTANTIATE_TEST_SUITE_P(Each, CommandWithRealWait,
                          testing::Values("system_call", "timerfd", "timer_with_thread",
                                          "periodic_timer", "socket_timeout", "unix_socket",
-                                         "datagram", "fifo"));
+                                         "datagram", "fifo", "file_lock", "processor_timer"));
 
 TEST_F(CommandRun, TimeFollowsRealTimeForAProcessThatMayNotBeInspected) {
   // Root could inspect a process that is not dumpable.

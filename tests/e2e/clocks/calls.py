@@ -111,6 +111,16 @@ class Calls(unittest.TestCase):
         libc.timer_delete(timer)
         self.assertIsNone(signal.sigtimedwait({signal.SIGUSR1}, 10))
 
+    def test_a_periodic_timer_with_a_handler(self):
+        times = []
+        self.addCleanup(signal.signal, signal.SIGUSR1, signal.signal(signal.SIGUSR1, lambda *_: times.append(time.time())))
+        timer, began = new_timer(SIGEV_SIGNAL, signal.SIGUSR1), time.time()
+        libc.timer_settime(timer, 0, setting(5, 2), None)
+        time.sleep(10)
+        libc.timer_delete(timer)
+        time.sleep(10)
+        self.assertEqual([round(one - began, 3) for one in times], [5, 7, 9])
+
     def test_a_timer_that_notifies_nobody(self):
         timer, left = new_timer(SIGEV_NONE), setting(0)
         libc.timer_settime(timer, 0, setting(10, 7), None)
@@ -134,6 +144,19 @@ class Calls(unittest.TestCase):
         self.assertEqual(list(left), [7, 0])
         libc.ualarm(500000, 0)
         self.assertEqual(libc.sleep(10), 9)
+
+    def test_a_signal_whose_handler_sleeps_interrupts_a_sleep(self):
+        libc.signal.restype = ctypes.c_void_p
+        before = libc.signal(signal.SIGALRM, libc.sleep)  # It sleeps for as many seconds as the signal's number.
+        self.addCleanup(libc.signal, signal.SIGALRM, ctypes.c_void_p(before))
+        with takes(3 + signal.SIGALRM):
+            signal.alarm(3)
+            self.fails(errno.EINTR, libc.nanosleep, timespec(100), None)
+
+    def test_very_short_sleeps_become_longer(self):
+        with takes(1000 * 0.00005 + 100 * 0.001):
+            for _ in range(1100):
+                time.sleep(0.000001)
 
     def test_null_and_invalid_arguments(self):
         self.assertEqual(libc.gettimeofday(None, None), 0)

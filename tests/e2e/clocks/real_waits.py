@@ -35,9 +35,10 @@ def timer_with_thread():
 def periodic_timer():
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGUSR1})
     timer = new_timer(SIGEV_SIGNAL, signal.SIGUSR1)
-    libc.timer_settime(timer, 0, setting(SECONDS / 2, SECONDS / 2), None)
-    for _ in range(2):
-        signal.sigwait({signal.SIGUSR1})
+    libc.timer_settime(timer, 0, setting(SECONDS / 4, SECONDS / 4), None)
+    time.sleep(SECONDS)
+    signal.sigwait({signal.SIGUSR1})
+    check.assertGreater(libc.timer_getoverrun(timer), 0)
     libc.timer_delete(timer)
 
 
@@ -65,6 +66,21 @@ def datagram():
 
 def fifo():
     check.assertNotEqual(os.system(f"timeout {SECONDS} cat outside-fifo"), 0)
+
+
+def file_lock():
+    check.assertNotEqual(os.system(f"flock -w {SECONDS} outside-lock true"), 0)
+
+
+def processor_timer():
+    expired = []
+    signal.signal(signal.SIGVTALRM, lambda *_: expired.append(True))
+    began = time.monotonic()
+    while time.monotonic() == began:  # This uses up the readings that take no time.
+        pass
+    signal.setitimer(signal.ITIMER_VIRTUAL, SECONDS)
+    while not expired:
+        check.assertLess(time.monotonic(), began + 60)
 
 
 globals()[sys.argv[1]]()

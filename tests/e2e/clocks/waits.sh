@@ -24,11 +24,19 @@ kill_a_sleeper() {
   wait
 }
 
+wait_for_a_lock() {
+  (flock 9 && sleep 4) 9>lock &
+  sleep 1
+  flock -w 1 lock sleep 1000
+  wait
+}
+
 compute() { seq 200000 | sort >/dev/null; }
 
 takes 70 sleep 70
 takes 30 sleep_in_parallel
 takes 3 kill_a_sleeper
+takes 4 wait_for_a_lock
 takes 0 compute
 takes 20 timeout 20 sleep infinity
 takes 5 timeout 1000 sleep 5

@@ -82,7 +82,7 @@ struct Message {
   // If it is 1, the wait makes time pass only while the client is part of a watched program.
   std::uint8_t needs_watch = 0;
   std::int32_t watcher = 0;   // With kWatch, time also waits for this thread.
-  std::int64_t interval = 0;  // This is the period of kSetItimer.
+  std::int64_t interval = 0;  // This is the period of kSignal and kSetItimer.
   std::int64_t data = 0;      // With kSignal, this is the signal's value.
   std::int64_t signal = 0;
 };

@@ -17,8 +17,10 @@ namespace {
 
 constexpr Duration kLongestUnseenWait = 300 * kMillisecond;
 constexpr Duration kLongestComputation = 10 * kSecond;
-// This is the default timer slack of Linux. A loop of shorter sleeps would hardly let time pass.
-constexpr Duration kShortestSleep = 50'000;
+// A sleep lasts at least for the default timer slack of Linux. A loop of such sleeps would still be
+// slower than real time, so after many of them, each lasts a millisecond.
+constexpr Duration kTimerSlack = 50'000;
+constexpr std::uint64_t kMostShortSleeps = 1000;
 constexpr std::chrono::milliseconds kBetweenLooks{10};
 constexpr std::chrono::milliseconds kIdlePause{100};
 constexpr std::chrono::microseconds kShortestLookPause{50};
@@ -42,7 +44,7 @@ void Lockstep::publish_time() {
 
 Lockstep::WaitId Lockstep::add(Wait wait) {
   if (wait.process != 0 && !programs_.is_in_program(wait.process)) programs_.find_members();
-  if (wait.process != 0 && wait.due > now()) wait.due = std::max(wait.due, now() + kShortestSleep);
+  lengthen_if_short(wait);
   if (is_skipping_) clock_.notify();
   if (wait.kind >= Kind::kSleep) unseen_wait_ = 0;
   added_at_ = RealClock::now();
@@ -50,9 +52,14 @@ Lockstep::WaitId Lockstep::add(Wait wait) {
   return last_id_;
 }
 
-Time Lockstep::due_of(WaitId wait) const {
+void Lockstep::lengthen_if_short(Wait& wait) {
+  if (wait.process != 0 && wait.due > now() && wait.due < now() + kTimerSlack)
+    wait.due = now() + (++short_sleeps_ <= kMostShortSleeps ? kTimerSlack : kMillisecond);
+}
+
+const Lockstep::Wait* Lockstep::find(WaitId wait) const {
   const auto found = waits_.find(wait);
-  return found == waits_.end() ? kNever : found->second.due;
+  return found == waits_.end() ? nullptr : &found->second;
 }
 
 void Lockstep::cluster_changed() {
@@ -115,7 +122,7 @@ Lockstep::RealClock::time_point Lockstep::advance() {
   drop_abandoned_waits();
   const Agenda waiting = agenda(false);
   if (waiting.real_timer_of != 0)
-    return follow_real_time(passed, {waiting.real_timer_of, "a POSIX timer"});
+    return follow_real_time(passed, {waiting.real_timer_of, "a timer of the kernel"});
   if (const auto timer =
           turn_ == kNoTurn ? programs_.descriptors().armed_timer(now()) : std::nullopt)
     return follow_real_time(passed, *timer);
@@ -203,6 +210,11 @@ void Lockstep::pass(Duration most, const RealWait* cause) {
   const Agenda waiting = agenda(true);
   if (waiting.due > now()) return;
   const Wait wait = std::move(waits_.extract(waiting.next).mapped());
+  if (wait.interval > 0) {
+    Wait& next = waits_[waiting.next] = wait;
+    next.due = now() + std::min(wait.interval, kNever / 2);
+    lengthen_if_short(next);
+  }
   has_woken_client_ = has_woken_client_ || wait.kind != Kind::kStep;
   wait.end();
 }

@@ -54,6 +54,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
     // dropped when the process has ended.
     pid_t process = 0;
     bool is_urgent = false;  // When the wait is due, it ends even if a program is running.
+    Duration interval = 0;   // If this is positive, the wait starts again each time it ends.
   };
 
   Lockstep(BackendHost& host, sim::World& world, VirtualClock& clock);
@@ -68,8 +69,8 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
 
   WaitId add(Wait wait);
   void cancel(WaitId wait) { waits_.extract(wait); }
-  // Returns kNever if the wait is over.
-  Time due_of(WaitId wait) const;
+  // Returns null if the wait is over.
+  const Wait* find(WaitId wait) const;
   void cluster_changed();
 
   TurnId turn() const { return turn_; }
@@ -99,6 +100,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
     Duration used = 0;
   };
 
+  void lengthen_if_short(Wait& wait);
   Agenda agenda(bool with_alarms) const;
   void drop_abandoned_waits();
   bool are_clients_blocked(const Agenda& agenda);
@@ -118,6 +120,7 @@ class Lockstep : public std::enable_shared_from_this<Lockstep> {
   RequestCost request_cost_;
   std::map<WaitId, Wait> waits_;
   std::uint64_t last_id_ = 0;
+  std::uint64_t short_sleeps_ = 0;
   TurnId turn_ = kNoTurn;
   std::set<TurnId> open_turns_;
   bool is_skipping_ = false;

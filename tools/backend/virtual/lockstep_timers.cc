@@ -26,25 +26,22 @@ Lockstep::Wait signal_wait(Lockstep& clock, pid_t process, const lockstep::Messa
   const auto send = [&clock, process, message] {
     send_timer_signal(clock, process, static_cast<int>(message.signal), message.data);
   };
-  return {.due = message.value, .end = send, .process = process};
+  return {.due = message.value, .end = send, .process = process, .interval = message.interval};
 }
 
 lockstep::Reply IntervalTimers::setting(const Lockstep& clock, pid_t process) const {
-  const auto timer = timers_.find(process);
-  const Time due = timer == timers_.end() ? kNever : clock.due_of(timer->second.wait);
-  if (due == kNever) return {clock.now()};
-  return {clock.now(), std::max<Duration>(due - clock.now(), 1), timer->second.interval};
+  const auto timer = waits_.find(process);
+  const Lockstep::Wait* const wait = timer == waits_.end() ? nullptr : clock.find(timer->second);
+  if (wait == nullptr) return {clock.now()};
+  return {clock.now(), std::max<Duration>(wait->due - clock.now(), 1), wait->interval};
 }
 
 void IntervalTimers::set(Lockstep& clock, pid_t process, Duration delay, Duration interval) {
-  if (const auto previous = timers_.extract(process)) clock.cancel(previous.mapped().wait);
+  if (const auto previous = waits_.extract(process)) clock.cancel(previous.mapped());
   if (delay <= 0) return;
-  const auto expire = [this, &clock, process, interval] {
-    send_timer_signal(clock, process, SIGALRM, 0);
-    set(clock, process, interval, interval);
-  };
   const Time due = clock.now() + std::min(delay, kNever / 2);
-  timers_[process] = {clock.add({.due = due, .end = expire, .process = process}), interval};
+  waits_[process] = clock.add(
+      signal_wait(clock, process, {.value = due, .interval = interval, .signal = SIGALRM}));
 }
 
 }  // namespace failsim::cli

@@ -13,7 +13,7 @@ namespace failsim::cli {
 // Returns the wait of a message with the verb kSignal.
 Lockstep::Wait signal_wait(Lockstep& clock, pid_t process, const lockstep::Message& message);
 
-// This has the ITIMER_REAL of each process. It must exist for as long as the Lockstep advances.
+// This has the ITIMER_REAL of each process.
 class IntervalTimers {
  public:
   lockstep::Reply setting(const Lockstep& clock, pid_t process) const;
@@ -21,12 +21,7 @@ class IntervalTimers {
   void set(Lockstep& clock, pid_t process, Duration delay, Duration interval);
 
  private:
-  struct Timer {
-    Lockstep::WaitId wait = 0;
-    Duration interval = 0;
-  };
-
-  std::map<pid_t, Timer> timers_;
+  std::map<pid_t, Lockstep::WaitId> waits_;
 };
 
 }  // namespace failsim::cli

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <ctime>
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <vector>
@@ -78,8 +79,8 @@ TaskStat read_task_stat(const std::string& folder) {
   return stat;
 }
 
-// Returns no IDs for a process that is gone.
-std::vector<pid_t> task_ids_in(const std::string& folder) {
+// Returns the positive numbers that name entries, and none for a process that is gone.
+std::vector<pid_t> numbers_in_folder(const std::string& folder) {
   std::vector<pid_t> ids;
   DIR* const listing = ::opendir(folder.c_str());
   if (listing == nullptr) return ids;
@@ -105,7 +106,7 @@ Duration exact_processor_time(const std::set<pid_t>& processes) {
 // Returns the processor time of each other thread of this process. The control endpoint has some.
 std::map<pid_t, Duration> own_thread_times() {
   std::map<pid_t, Duration> times;
-  for (const pid_t thread : task_ids_in("/proc/self/task")) {
+  for (const pid_t thread : numbers_in_folder("/proc/self/task")) {
     // This is how pthread_getcpuclockid() names the clock of a thread.
     const auto clock = static_cast<clockid_t>((~static_cast<unsigned>(thread) << 3U) | 6U);
     timespec used = {};
@@ -212,7 +213,7 @@ bool ProgramWatch::are_all_blocked() {
 
 bool ProgramWatch::is_blocked(pid_t process) {
   const pid_t self = current_thread_id();
-  return std::ranges::none_of(task_ids_in(proc_folder(process) + "/task"), [&](pid_t thread) {
+  return std::ranges::none_of(numbers_in_folder(proc_folder(process) + "/task"), [&](pid_t thread) {
     return thread != self && can_run(process, thread);
   });
 }
@@ -260,10 +261,25 @@ std::string ProgramWatch::real_wait_of(pid_t process, pid_t thread) {
   if (known.call[0] == '\0') return uses_clock(process) ? "" : "a wait that may not be inspected";
   const BlockedCall call(proc_folder(process, thread), known.call);
   if (std::string name = call.timed_name(); !name.empty()) return name;
+  if ((call.number() == SYS_flock || call.number() == SYS_fcntl) &&
+      !holds_lock_on(call.thread() + "/fd/" + std::to_string(call.argument(0))))
+    return "a file lock that is held outside the program";
   // The same arguments of a call without descriptors always mean the same.
   if (call.number() == SYS_futex || (call.number() == SYS_ppoll && call.argument(1) == 0))
     known.harmless_call = known.call;
   return descriptors_.real_file_of(call);
+}
+
+bool ProgramWatch::holds_lock_on(const std::string& file) const {
+  return std::ranges::any_of(members_, [&](pid_t member) {
+    const std::string folder = proc_folder(member);
+    return std::ranges::any_of(numbers_in_folder(folder + "/fd"), [&](int descriptor) {
+      const std::string number = std::to_string(descriptor);
+      std::error_code closed;
+      return std::filesystem::equivalent(file, folder + "/fd/" + number, closed) &&
+             read_task_file(folder + "/fdinfo/" + number).find("\nlock:") != std::string::npos;
+    });
+  });
 }
 
 bool ProgramWatch::uses_clock(pid_t process) {
@@ -277,7 +293,7 @@ bool ProgramWatch::uses_clock(pid_t process) {
 
 // Not every kernel lists the children of a process, so this lists all processes.
 bool ProgramWatch::find_members() {
-  const std::vector<pid_t> present = task_ids_in("/proc");
+  const std::vector<pid_t> present = numbers_in_folder("/proc");
   auto known = all_processes_.begin();
   for (const pid_t process : present) {  // The kernel lists them in ascending order.
     while (known != all_processes_.end() && known->first < process)
@@ -286,7 +302,7 @@ bool ProgramWatch::find_members() {
       ++known;
     } else {
       const TaskStat stat = read_task_stat(proc_folder(process));
-      if (stat.state != 'X') all_processes_[process] = {stat.parent, stat.session};
+      if (stat.state != 'X') all_processes_[process] = {stat.parent, stat.session, ""};
     }
   }
   all_processes_.erase(known, all_processes_.end());

@@ -58,7 +58,7 @@ class ProgramWatch {
     pid_t parent = 0;
     pid_t session = 0;
     // This is its auxiliary vector when it was last seen with the clock. An execve() changes it.
-    std::string image_with_clock = "";
+    std::string image_with_clock;
   };
   struct Thread {
     FileDescriptor call_file;   // It stays open, because opening costs more than reading.
@@ -70,6 +70,7 @@ class ProgramWatch {
   void add_descendants(std::set<pid_t>& processes) const;
   bool can_run(pid_t process, pid_t thread);
   std::string real_wait_of(pid_t process, pid_t thread);
+  bool holds_lock_on(const std::string& file) const;
   bool uses_clock(pid_t process);
 
   std::map<pid_t, pid_t> watchers_;

@@ -20,6 +20,9 @@ FAILSIM_REPLACEMENT int pthread_cond_clockwait(pthread_cond_t* condition, pthrea
 
 namespace {
 
+// After this wait, a thread of Python takes the interpreter's lock from one that is computing.
+constexpr Nanoseconds kPythonSwitchInterval = 5 * kMillisecond;
+
 // A condition variable does not reveal its clock, but the size of a time shows which one it is.
 clockid_t likely_clock_of(const timespec& time) {
   return nanoseconds_in(time) < time_on(CLOCK_REALTIME) / 2 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
@@ -72,8 +75,8 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, clocki
   } else if (backoff.is_free()) {
     return backoff.wait(mutex);
   }
-  // Python uses a condition variable only to take the interpreter's lock from a computing thread.
-  if (left <= 0 || is_in_python(caller) || role == ThreadRole::kHousekeeping)
+  const bool is_switch = is_in_python(caller) && left <= kPythonSwitchInterval;
+  if (left <= 0 || is_switch || role == ThreadRole::kHousekeeping)
     return wait(ignored_timeout(real_now(CLOCK_REALTIME) + left));
   // An idle worker of the thread pool ends after a timeout, for which nobody waits.
   const bool is_idle = role == ThreadRole::kPoolWorker && left == 20 * kSecond;

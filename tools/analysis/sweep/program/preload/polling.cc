@@ -1,6 +1,7 @@
 #include "tools/analysis/sweep/program/preload/polling.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <cstring>
 
@@ -12,6 +13,24 @@
 
 namespace failsim::preload {
 namespace {
+
+bool has_timer_of_processor_time() {
+  return std::ranges::any_of(std::array{ITIMER_VIRTUAL, ITIMER_PROF}, [](int which) {
+    itimerval setting = {};
+    return ::getitimer(which, &setting) == 0 && timerisset(&setting.it_value);
+  });
+}
+
+// The loop may be waiting for a timer that counts processor time, which a skip would overtake.
+void take_step_until(Nanoseconds deadline) {
+  int real_time = -1;
+  if (has_timer_of_processor_time()) {
+    deadline = now() + kMillisecond;
+    real_time = begin_wait(message_at(lockstep::Verb::kRealTime, deadline));
+  }
+  sleep_until(deadline);
+  end_wait(real_time);
+}
 
 class Readings {
  public:
@@ -29,7 +48,7 @@ class Readings {
     if (count_ < kFree + kPerStep) return;
     const int error = errno;
     count_ = kFree;
-    sleep_until(time_ + std::clamp((time_ - first_time_) / 8, kMillisecond, kSecond));
+    take_step_until(time_ + std::clamp((time_ - first_time_) / 8, kMillisecond, kSecond));
     time_ = now();
     errno = error;
   }

@@ -43,6 +43,7 @@ Timeout::Timeout(Nanoseconds deadline, lockstep::Verb verb) {
   // A signal of the program stays pending until the call begins, so that it interrupts the call.
   sigfillset(&mask_during_);
   ::pthread_sigmask(SIG_BLOCK, &mask_during_, &mask_before_);
+  was_woken_ = is_woken;
   is_woken = 0;
   connection_ = begin_wait(message_at(verb, deadline), wake_signal());
   _pthread_cleanup_push(
@@ -55,8 +56,11 @@ Timeout::~Timeout() {
   ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
   _pthread_cleanup_pop(&cleanup_, 1);
   // A program that blocks every signal must not find the library's own signal pending.
-  if (sigismember(&mask_before_, wake_signal()) == 1)
-    ::pthread_sigmask(SIG_SETMASK, mask(nullptr), nullptr);
+  sigdelset(&all, wake_signal());
+  ::pthread_sigmask(SIG_SETMASK, &all, nullptr);
+  // This may be the wait of a signal's handler. The wait that it has interrupted then starts again.
+  is_woken = was_woken_;
+  real_limit.time = {};
   ::pthread_sigmask(SIG_SETMASK, &mask_before_, nullptr);
 }
 

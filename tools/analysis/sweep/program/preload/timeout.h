@@ -45,6 +45,7 @@ class Timeout {
   sigset_t mask_before_;
   sigset_t mask_during_;
   int connection_;
+  std::sig_atomic_t was_woken_;
   _pthread_cleanup_buffer cleanup_;
 };
 

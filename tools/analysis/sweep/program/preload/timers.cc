@@ -1,7 +1,7 @@
 // Replaces the timers of POSIX, such as that of the command `timeout`, and the timer descriptors.
 //
-// A timer that expires once and signals the process is virtual, and so is one that notifies nobody.
-// The kernel keeps every other timer, and virtual time follows real time while that is armed.
+// A timer that signals the process is virtual, and so is one that notifies nobody. The kernel keeps
+// every other timer, and virtual time follows real time while that is armed.
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
@@ -24,15 +24,15 @@ namespace {
 constexpr Nanoseconds kLagBehindKernel = 20 * kMillisecond;
 
 struct Timer {
-  bool is_created = false;
   timer_t id = {};
-  clockid_t clock = 0;
-  int notification = SIGEV_SIGNAL;
-  int signal = 0;
   sigval value = {};
   Nanoseconds deadline = 0;  // It is 0 unless the timer is armed in virtual time.
   Nanoseconds interval = 0;
+  clockid_t clock = 0;
+  int notification = SIGEV_SIGNAL;
+  int signal = 0;
   int connection = 0;
+  bool is_created = false;
 };
 
 Timer timers[1024];
@@ -55,6 +55,8 @@ class TimersLock {
   TimersLock(const TimersLock&) = delete;
   TimersLock& operator=(const TimersLock&) = delete;
 
+  bool was_blocked(int signal) const { return sigismember(&mask_before_, signal) == 1; }
+
  private:
   sigset_t mask_before_;
 };
@@ -68,10 +70,10 @@ Timer* find_timer(timer_t id) {
 __attribute__((constructor)) void forget_timers_in_children() {
   ::pthread_atfork(nullptr, nullptr, [] {
     are_timers_locked.clear();
-    while (timers_end != timers) {
-      if ((--timers_end)->is_created && timers_end->connection >= 0)
-        ::close(timers_end->connection);
+    for (const Timer* timer = timers; timer != timers_end; ++timer) {
+      if (timer->is_created && timer->connection >= 0) ::close(timer->connection);
     }
+    timers_end = timers;
   });
 }
 
@@ -131,7 +133,12 @@ FAILSIM_REPLACEMENT int timer_create(clockid_t clock, sigevent* event, timer_t* 
     return fail_with(EAGAIN);
   }
   timers_end = std::max(timers_end, timer + 1);
-  *timer = {true, *id, clock, SIGEV_SIGNAL, SIGALRM, {.sival_ptr = *id}, 0, 0, -1};
+  *timer = {.id = *id,
+            .value = {.sival_ptr = *id},
+            .clock = clock,
+            .signal = SIGALRM,
+            .connection = -1,
+            .is_created = true};
   if (event == nullptr) return 0;
   timer->notification = event->sigev_notify;
   timer->signal = event->sigev_signo;
@@ -156,14 +163,16 @@ FAILSIM_REPLACEMENT int timer_settime(timer_t id, int flags, const itimerspec* s
   timer->deadline = 0;
   timer->interval = nanoseconds_in(wanted.it_interval);
   if (nanoseconds_in(wanted.it_value) == 0) return original(id, 0, &wanted, nullptr);
-  if (timer->notification != SIGEV_NONE &&
-      (timer->notification != SIGEV_SIGNAL || timer->interval != 0)) {
+  // Only the kernel counts the overruns of a periodic timer whose signal is blocked.
+  const bool may_overrun = timer->interval != 0 && lock.was_blocked(timer->signal);
+  if (timer->notification != SIGEV_NONE && (timer->notification != SIGEV_SIGNAL || may_overrun)) {
     timer->connection = begin_wait(message_for_kernel_timer(lockstep::Verb::kRealTime, wanted));
     return original(id, 0, &wanted, nullptr);
   }
   timer->deadline = deadline_after(wanted.it_value);
   if (timer->notification == SIGEV_SIGNAL) {
     lockstep::Message message = message_at(lockstep::Verb::kSignal, timer->deadline);
+    message.interval = timer->interval;
     message.signal = timer->signal;
     message.data = reinterpret_cast<std::intptr_t>(timer->value.sival_ptr);
     timer->connection = begin_wait(message);
