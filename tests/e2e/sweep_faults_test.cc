@@ -89,9 +89,16 @@ TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
 
 TEST_F(SweepFaults, StopALoopOnAClusterAtRestAsAHang) {
   // The loop would end after 75 minutes, and the limit of the whole run is 100 minutes.
-  EXPECT_EQ(outcomes("--on virtual --only 1:refused",
-                     "sleep 600; failsim node pause A && exit; "
-                     "for poll in $(seq 900); do failsim node list; sleep 5; done; false"),
+  const std::string loop = R"sh(python3 -c '
+import os, time, urllib.request as http
+token = open(os.environ["FAILSIM_TOKEN_FILE"]).read().strip()
+url = os.environ["FAILSIM_URLS"].split(",")[0] + "/v1/nodes"
+direct = http.build_opener(http.ProxyHandler({}))
+for _ in range(900):
+    direct.open(http.Request(url, headers={"Authorization": "Bearer " + token})).read()
+    time.sleep(5)
+exit(1)')sh";
+  EXPECT_EQ(outcomes("--on virtual --only 1:refused", "sleep 600; failsim node pause A || " + loop),
             (Outcomes{{"pauseNode/A:refused", "hang"}}));
 }
 

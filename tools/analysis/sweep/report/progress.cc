@@ -35,9 +35,10 @@ void SweepProgress::keep_showing() {
   if (!output_.enabled()) return;
   refresher_ = std::jthread([this](const std::stop_token& stop) {
     std::condition_variable_any timer;
-    std::unique_lock lock(mutex_);
+    std::mutex timer_mutex;
+    std::unique_lock lock(timer_mutex);
     while (!timer.wait_for(lock, stop, kRefreshInterval, [&stop] { return stop.stop_requested(); }))
-      show(Clock::now());
+      refresh();
   });
 }
 
