@@ -5,12 +5,11 @@
 #include <cstdlib>
 #include <set>
 
-#include <unistd.h>
-
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/analysis/sweep/program/program.h"
+#include "tools/analysis/sweep/program/script_program.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
@@ -73,10 +72,7 @@ void wrap_powershell(const fs::path& folder) {
 
 Mocks read_mocks(const fs::path& file) {
   const std::string name = "The mocks file \"" + as_one_line(file.string()) + "\"";
-  std::error_code absent;
-  if (!fs::exists(file, absent)) fail_usage(name + " does not exist.", "");
-  if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
-    fail_usage(name + " is not a readable file.", "");
+  check_readable_file(name, file);
   put_script_programs_on_path();
   const Result<PowerShell> powershell = cli::find_powershell();
   if (!powershell) fail(powershell.error());

@@ -154,10 +154,7 @@ class ScriptProgram : public Program {
 
 void check_script_file(const fs::path& file) {
   const std::string name = "The script \"" + as_one_line(file.string()) + "\"";
-  std::error_code absent;
-  if (!fs::exists(file, absent)) fail_usage(name + " does not exist.", "");
-  if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
-    fail_usage(name + " is not a readable file.", "");
+  check_readable_file(name, file);
   const fs::path own_name = fs::canonical(file).filename();
   if (failsim::folded(own_name.extension().string()) != ".ps1")
     fail_usage(name + " is not a .ps1 file.", "Give any other program after --, without --script.");
@@ -167,6 +164,13 @@ void check_script_file(const fs::path& file) {
 }
 
 }  // namespace
+
+void check_readable_file(const std::string& name, const fs::path& file) {
+  std::error_code absent;
+  if (!fs::exists(file, absent)) fail_usage(name + " does not exist.", "");
+  if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
+    fail_usage(name + " is not a readable file.", "");
+}
 
 void check_script(const Options& options) {
   check_script_file(options.script->file);

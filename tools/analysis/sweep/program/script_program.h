@@ -8,6 +8,9 @@
 
 namespace failsim::cli::sweep {
 
+// Throws a usage error that begins with `name` unless the file can be read.
+void check_readable_file(const std::string& name, const fs::path& file);
+
 // Throws a Failure if the file, its folder, PowerShell or the sandbox cannot be used. It needs no
 // cluster.
 void check_script(const Options& options);
