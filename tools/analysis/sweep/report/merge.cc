@@ -31,7 +31,7 @@ constexpr const char* kResultSchema = R"({
     "case": "", "when": "", "operation": "", "replay": "", "page": "", "verdict": "",
     "problems": [""], "?check": "", "+duration_ms": 0, "?outcome": "", "+at": "change",
     "+title": "", "+blamed": "", "+blamed_title": "", "+prompt": "", "+exact_time": false,
-    "+not_simulated": [""], "+missing_commands": [""],
+    "+alarm_only_printed": false, "+not_simulated": [""], "+missing_commands": [""],
     "+unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
     "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";

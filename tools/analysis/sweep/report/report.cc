@@ -270,6 +270,7 @@ json::object Report::row_of(const Trial& trial) const {
       {"check", problems.empty() ? json::value() : json::value(worst.check)},
       {"problems", std::move(texts)},
       {"unfinished", trial.doubt ? json::array() : problems_json(trial.judgement.unfinished)},
+      {"alarm_only_printed", !trial.doubt && trial.judgement.is_alarm_only_printed},
       {"origin", sources_.describe(worst.origin)},
       {"blamed", worst.request},
       {"blamed_title", worst.title},

@@ -134,13 +134,18 @@ std::vector<std::string> summary_lines(const json::object& result) {
 
 std::vector<std::string> outcome_lines(const json::object& run) {
   constexpr std::size_t kProblemsShown = 8;
-  SummaryLines lines = {"Outcome: " + std::string(wording::look_of(run).words) + "."};
+  const json::array& left = run.at("unfinished").as_array();
+  const bool is_doubtful =
+      run.at("verdict") == "pass" && std::ranges::any_of(left, [](const json::value& one) {
+        return one.at("check") == kIgnoredRefusal;
+      });
+  SummaryLines lines = {is_doubtful ? "Outcome: exited with 0, although a change was refused."
+                                    : "Outcome: " + std::string(wording::look_of(run).words) + "."};
   if (run.at("verdict") != "pass") {
     lines.push_back(as_one_line(wording::headline(run)));
     add_detail_lines(wording::details_of(run), lines);
     add_other_problems(run, kProblemsShown, lines);
   }
-  const json::array& left = run.at("unfinished").as_array();
   for (std::size_t i = 0; i < std::min(left.size(), kProblemsShown); ++i)
     lines.push_back(indented_line("unfinished: " + text_at(left[i], "text")));
   if (left.size() > kProblemsShown)

@@ -170,8 +170,13 @@ std::vector<std::string> notes_of(const json::object& result) {
   Tally unfinished;
   Tally prompts;
   Tally not_simulated;
+  Tally printed_alarms;
   std::size_t inexact = 0;
   const json::array& runs = result.at("runs").as_array();
+  const json::value* const signal = std::ranges::find_if(runs, [](const json::value& run) {
+    const json::value* const exit = run.as_object().if_contains("exit");
+    return exit != nullptr && !exit->is_null() && *exit != 0;
+  });
   for (const json::value& run : runs) {
     if (!run.at("outcome").is_null() && !run.at("exact_time").as_bool()) ++inexact;
     std::string missing;
@@ -181,6 +186,11 @@ std::vector<std::string> notes_of(const json::object& result) {
     }
     if (!missing.empty()) not_simulated.add(missing, missing + " in " + text_at(run, "case") + ".");
     if (run.at("verdict") != "pass") continue;
+    if (run.at("alarm_only_printed").as_bool() && signal != runs.end()) {
+      printed_alarms.add("", text_at(run, "case") + ". It exits with " + plain(signal->at("exit")) +
+                                 " in " + text_at(*signal, "case") +
+                                 ", so its callers may rely on that.");
+    }
     const json::array& left = run.at("unfinished").as_array();
     std::set<const Caution*> warned;
     for (const json::value& one : left) {
@@ -200,6 +210,8 @@ std::vector<std::string> notes_of(const json::object& result) {
   std::vector<std::string> notes;
   for (const auto& [caution, tally] : cautions)
     tally.describe(" passed, but " + std::string(caution->clause), notes);
+  printed_alarms.describe(" passed, but the monitor only printed the fault, and exited with 0",
+                          notes);
   not_simulated.describe(" used what failsim does not simulate", notes);
   for (std::string& warning : notes) warning.insert(0, kWarningLabel);
   unfinished.describe(" passed, but left work for the operator", notes);
