@@ -53,7 +53,10 @@ TEST_F(CommandRun, TheReplacedCallsFollowTheirManualPages) {
   EXPECT_EQ(result_.at("exact_time"), true);
 }
 
-class CommandWithRealWait : public CommandRun, public testing::WithParamInterface<const char*> {};
+// The parameter has a function of real_waits.py, and a part of the wait's name.
+class CommandWithRealWait
+    : public CommandRun,
+      public testing::WithParamInterface<std::pair<std::string, std::string>> {};
 
 TEST_P(CommandWithRealWait, FollowsRealTimeOnlyDuringTheWait) {
   namespace asio = boost::asio;
@@ -64,17 +67,32 @@ TEST_P(CommandWithRealWait, FollowsRealTimeOnlyDuringTheWait) {
   const FileDescriptor lock(::open((base_ / "outside-lock").c_str(), O_CREAT | O_CLOEXEC, 0600));
   ASSERT_EQ(::flock(lock.get(), LOCK_EX), 0);
   EXPECT_EQ(run_script("OUTSIDE_PORT=" + std::to_string(datagrams.local_endpoint().port()) +
-                           " timeout 1000 " + python("real_waits.py") + " " + GetParam(),
+                           " timeout 1000 " + python("real_waits.py") + " " + GetParam().first,
                        "--on virtual --timeout 1h"),
             "done")
       << shown_;
   EXPECT_EQ(result_.at("exact_time"), false);
+  const std::string wait = cli::plain(result_.at("real_time_waits").at(0).at("wait"));
+  EXPECT_NE(wait.find(GetParam().second), std::string::npos) << shown_;
 }
 
-INSTANTIATE_TEST_SUITE_P(Each, CommandWithRealWait,
-                         testing::Values("system_call", "timerfd", "timer_with_thread",
-                                         "periodic_timer", "socket_timeout", "unix_socket",
-                                         "datagram", "fifo", "file_lock", "processor_timer"));
+INSTANTIATE_TEST_SUITE_P(
+    Each, CommandWithRealWait,
+    testing::Values(std::pair("system_call", "nanosleep"), std::pair("timerfd", "timerfd"),
+                    std::pair("timer_with_thread", "timer"), std::pair("periodic_timer", "timer"),
+                    std::pair("processor_timer", "timer"),
+                    std::pair("socket_timeout", "SO_RCVTIMEO"),
+                    std::pair("unix_socket", "outside-socket"), std::pair("datagram", "127.0.0.1:"),
+                    std::pair("fifo", "FIFO"), std::pair("file_lock", "file lock")),
+    [](const auto& test) { return test.param.first; });
+
+TEST_F(CommandRun, SaysWhichWaitHasTakenRealTime) {
+  const Outcome outcome = run_program(
+      split("/usr/bin/env -C " + base_.string() +
+            " " FAILSIM_PROGRAM " run -n 1 --on virtual -- env -u LD_PRELOAD sleep 0.2"));
+  EXPECT_NE(outcome.out.find("had to follow real time"), std::string::npos) << outcome.out;
+  EXPECT_NE(outcome.out.find("nanosleep in the process `sleep`."), std::string::npos);
+}
 
 TEST_F(CommandRun, TimeFollowsRealTimeForAProcessThatMayNotBeInspected) {
   // Root could inspect a process that is not dumpable.

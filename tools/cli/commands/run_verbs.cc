@@ -28,6 +28,17 @@ std::string duration_sentence(const json::object& run, const sweep::Options& opt
                      : ".");
 }
 
+std::string real_time_sentence(const json::array& waits) {
+  std::string causes;
+  for (const json::value& one : waits) {
+    const std::string program = plain(one.at("program"));
+    causes += (causes.empty() ? "" : "; ") + plain(one.at("wait"));
+    if (!program.empty()) causes += " in the process `" + program + "`";
+  }
+  return "Virtual time had to follow real time, so a replay may differ. The " +
+         std::string(waits.size() == 1 ? "cause was " : "causes were ") + causes + ".";
+}
+
 void print_single_run(Output& output, const json::object& run, const sweep::Options& options) {
   const std::string printed = sweep::text_at(run, "output");
   if (!printed.empty()) output.line(printed.ends_with('\n') ? "" : "\n");
@@ -37,6 +48,8 @@ void print_single_run(Output& output, const json::object& run, const sweep::Opti
   }
   if (const json::object* account = run.at("account_after_healing").if_object())
     output.line(incident::account_text(*account, 0, SIZE_MAX));
+  if (const json::array& waits = run.at("real_time_waits").as_array(); !waits.empty())
+    output.line(real_time_sentence(waits));
   for (const std::string& line : sweep::outcome_lines(run)) output.line(line);
   if (!run.at("prompt").as_string().empty()) output.message("Answer the prompt with --answer.");
   output.message("The report is " + sweep::text_at(run, "report") + ": open it in a browser.");

@@ -169,7 +169,13 @@ void add_program_fields(const Trial& trial, json::object& row) {
   std::string prompt;
   std::set<std::string> not_simulated;
   std::set<std::string> missing;
+  json::array real_time_waits;
   for (const ProgramEnd* end : ends) {
+    for (const RealTimeWait& one : end->real_time_waits) {
+      const json::value wait = {{"program", as_one_line(printable(one.program))},
+                                {"wait", as_one_line(printable(one.wait))}};
+      if (std::ranges::count(real_time_waits, wait) == 0) real_time_waits.push_back(wait);
+    }
     is_exact = is_exact && end->is_time_exact;
     if (prompt.empty()) prompt = end->prompt;
     not_simulated.insert(end->not_simulated.begin(), end->not_simulated.end());
@@ -186,6 +192,7 @@ void add_program_fields(const Trial& trial, json::object& row) {
   row["real_ms"] = real.count();
   row["overhead_ms"] = (std::max(trial.elapsed, real) - real).count();
   row["exact_time"] = is_exact;
+  row["real_time_waits"] = std::move(real_time_waits);
 }
 
 }  // namespace
