@@ -256,6 +256,15 @@ TEST_F(SweepChecks, DoNotHoldAHealedFaultAgainstASecondRun) {
       << result_;
 }
 
+TEST_F(SweepChecks, WarnOfAFailedMoveThatAFailoverHides) {
+  const std::string script = "f migrate web --to A || true";
+  const std::string preference = "f property set group/web PreferredOwners C; sleep 1;";
+  EXPECT_EQ(cautions("migrate/web:source-dies-during", preference + script), "done, failed change");
+  EXPECT_EQ(
+      cautions("migrate/web:source-dies-during", preference + script + "; sleep 9; " + script),
+      "done");
+}
+
 TEST_F(SweepChecks, TakeTheVotesFromTheCluster) {
   const std::vector<std::string> dynamic = {"--set", "DynamicQuorum=1"};
   const std::string script = "f node drain B; f node restart B --force; f node resume B";

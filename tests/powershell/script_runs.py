@@ -161,6 +161,15 @@ class Quick(ScriptTest):
         self.assertEqual(result["mocked"][::4], ["Get-Firmware", "module Vendor"])
         self.assertIn("--mocks mocks.ps1", result["runs"][0]["replay"])
 
+    def test_unhandled_errors_are_no_proof_of_a_job(self):
+        broken = "Get-ClusterNode | Out-Null; Suspend-ClusterNode $nodes[0]"
+        self.assertIn("may not have done its job", self.failsim("run", broken).stdout)
+        (run,) = self.result("fault sweep", broken, "--only", "start:quorum-lost")["runs"]
+        self.assertEqual((run["verdict"], run["check"]), ("inconclusive", "failed calls"))
+        move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV02"
+        (run,) = self.result("fault sweep", move, "--only", "migrate/web:leader-dies-before")["runs"]
+        self.assertEqual((run["outcome"], run["check"]), ("false-success", "owner"), run)
+
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
         self.assertIn("failsim powershell install", ended.stderr)

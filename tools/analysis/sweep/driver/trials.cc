@@ -52,8 +52,14 @@ std::optional<Problem> doubt_about_calls(const Run& run, const Preparation* prep
                    "the " + caller + " called what failsim lacks: " + incident::first_few(missing)};
   };
   if (!run.program.missing_commands.empty()) return doubt(run.noun, run.program.missing_commands);
-  if (preparation == nullptr || preparation->missing_commands.empty()) return std::nullopt;
-  return doubt("baseline", preparation->missing_commands);
+  if (preparation == nullptr) return std::nullopt;
+  if (!preparation->missing_commands.empty())
+    return doubt("baseline", preparation->missing_commands);
+  if (!preparation->baseline.is_monitor || !preparation->baseline.displays_errors)
+    return std::nullopt;
+  return Problem{"failed calls",
+                 "even without a fault, the script displays errors and changes nothing, so it may "
+                 "be broken rather than a monitor"};
 }
 
 // A missing command is the likely cause of whatever else is wrong with a baseline.

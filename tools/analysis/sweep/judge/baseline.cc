@@ -31,8 +31,8 @@ BOOST_DESCRIBE_STRUCT(Origin, (), (script, line, cmdlet))
 BOOST_DESCRIBE_STRUCT(Problem, (), (check, text, request, title, origin))
 BOOST_DESCRIBE_STRUCT(Role, (), (state, owner))
 BOOST_DESCRIBE_STRUCT(Baseline, (),
-                      (is_monitor, warnings, changes, disruptions, most_nodes_away, milestones,
-                       nodes, roles, placed_roles, evacuated_roles, differences,
+                      (is_monitor, displays_errors, warnings, changes, disruptions, most_nodes_away,
+                       milestones, nodes, roles, placed_roles, evacuated_roles, differences,
                        unstable_differences, counted_kinds, complaints, output, watched))
 
 namespace checks {
@@ -247,6 +247,7 @@ Baseline baseline_of(const Run& first, const Run& second) {
   Baseline baseline;
   for (const checks::Sent& sent : one.sent) baseline.changes.push_back(sent.intent);
   baseline.is_monitor = baseline.changes.empty();
+  baseline.displays_errors = !first.program.errors.empty();
   if (baseline.is_monitor) {
     baseline.output = checks::output_pattern(first.program.output, second.program.output);
     baseline.watched = monitor_scope_of(first).watched;

@@ -16,6 +16,7 @@ namespace failsim::cli::sweep {
 
 struct Baseline {
   bool is_monitor = false;        // The program only reads.
+  bool displays_errors = false;   // The script leaves errors unhandled even without a fault.
   std::vector<Problem> warnings;  // The program does this harm even without a fault.
 
   std::vector<checks::Intent> changes;

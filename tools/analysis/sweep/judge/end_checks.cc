@@ -238,7 +238,7 @@ class EndCheck {
     const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
     if (wanted.state.empty() || role.state == wanted.state) {
       if (!is_struck) check_owner(name, first.owner, wanted.owner, role.owner);
-      return;
+      return check_failed_move(name, wanted.owner, role.owner);
     }
     const Sent* last = history_.last_sent(power);
     const bool has_asked = last != nullptr && !last->was_refused() &&
@@ -279,6 +279,23 @@ class EndCheck {
                                                !history_.lost_nodes.contains(wanted);
     if (is_wrong && !has_chosen)
       undone(move, "owner", role_text(name) + " is on " + owner + " instead of " + wanted);
+  }
+
+  // A failover may have done what the program wanted, such as emptying a node. Only a program that
+  // has handled the error can have decided that.
+  void check_failed_move(const std::string& name, const std::string& wanted,
+                         const std::string& owner) {
+    const Topic move = move_of(name);
+    const Sent* last = history_.last_sent(move);
+    if (wanted.empty() || owner == wanted || last == nullptr || last->intent.names(owner) ||
+        moves_.contains(name) || reported_.contains(move))
+      return;
+    const std::string text = "the move of " + role_text(name) + " failed, and it is on " + owner;
+    const bool is_unhandled = std::ranges::any_of(run_.program.errors, [this](const auto& error) {
+      return !baseline_.complaints.contains(without_times(error));
+    });
+    if (is_unhandled || run_.program.exit != 0) return undone(move, "owner", text);
+    result_.cautions.push_back(problem_at(last, kFailedChange, text));
   }
 
   bool is_compared(const std::string& key, const Difference& one) const {

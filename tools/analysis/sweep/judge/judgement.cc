@@ -75,12 +75,16 @@ void check_quorum_at_end(const RunHistory& history, std::vector<Problem>& harm) 
 // Without a baseline, nobody knows whether the program needed such a change.
 void check_refusals(const RunHistory& history, Shortfall& found) {
   std::map<std::string, const Sent*> last_attempts;
-  for (const Sent& sent : history.sent) last_attempts[unnumbered_name(*sent.request)] = &sent;
+  for (const Sent& sent : history.sent) {
+    // The second write of a setting may have another value. Any other change is needed only once.
+    const Sent*& last = last_attempts[unnumbered_name(*sent.request)];
+    if (last == nullptr || last->was_refused() || sent.intent.verb == Verb::kSet) last = &sent;
+  }
   for (const auto& [name, sent] : last_attempts) {
     if (!sent->was_refused()) continue;
-    found.cautions.push_back(problem_at(
-        sent, kIgnoredRefusal,
-        "the cluster refused \"" + sent->request->title + "\", so some work may be undone"));
+    found.cautions.push_back(
+        problem_at(sent, kFailedChange,
+                   "\"" + sent->request->title + "\" failed, so some work may be undone"));
   }
 }
 

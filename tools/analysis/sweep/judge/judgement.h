@@ -18,7 +18,8 @@ inline constexpr const char* kNotRetried = "not retried";
 inline constexpr const char* kSecondNode = "second node";
 inline constexpr const char* kNotWatched = "not watched";
 inline constexpr const char* kStillHealthy = "still healthy";
-inline constexpr const char* kIgnoredRefusal = "ignored refusal";
+inline constexpr const char* kDisplayedErrors = "errors";
+inline constexpr const char* kFailedChange = "failed change";
 
 // A correct program may fail these checks, so they are listed in `unfinished` and only warned of.
 struct Caution {
@@ -31,7 +32,7 @@ inline constexpr std::array kCautions = {
     Caution{kNotRetried, "one failed request defeated a clean-up"},
     Caution{kNoDeadline, "a wait may have no deadline", true},
     Caution{kSecondNode, "a second node was taken out of service"},
-    Caution{kIgnoredRefusal, "a change was refused and never repeated"},
+    Caution{kFailedChange, "a change failed and was not made up for"},
     Caution{kNotWatched, "the monitor missed a fault that it may not be meant to show", true},
     Caution{kStillHealthy, "the monitor exited with 0 although it could not read the cluster"}};
 

@@ -143,18 +143,19 @@ Milestones milestones_in(const RunHistory& history) {
 std::map<std::string, RequestedMove> requested_moves(const RunHistory& history) {
   std::map<std::string, RequestedMove> moves;
   std::map<std::string, std::int64_t> automatic_at;  // The cluster began a move of its own.
-  Placement placement(history.run.start);
+  std::map<std::string, Role> roles = history.run.start.roles;
   for (const incident::Record* event : history.events) {
     const std::string& role = event->object();
     const std::int64_t time = history.time_of(*event);
     if ((is(*event, "vm-moves") || is(*event, "group-moves")) && !event->context().is_requested())
       automatic_at[role] = time;
-    if (!placement.follow(*event)) continue;
+    const std::string owner = owner_in(*event);
+    if (owner.empty() || std::exchange(roles[role].owner, owner) == owner) continue;
     const Sent* sent = history.last_accepted(move_of(role), time);
     const bool is_new = !moves.contains(role) || moves.at(role).sent != sent;
     const bool is_planned = event->context().is_requested() || !is_failover(*event);
     if (sent != nullptr && is_new && is_planned && sent->request->time_ns > automatic_at[role]) {
-      moves[role] = {sent, placement.owner_of(role), time};
+      moves[role] = {sent, owner, time};
     } else if (moves.contains(role)) {
       moves.at(role).is_last = false;
     }

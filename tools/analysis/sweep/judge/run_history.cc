@@ -27,7 +27,7 @@ void Placement::set(const std::string& name, const Role& role) {
 }
 
 // A VM that the program has created is its own business, so only those of the start are followed.
-bool Placement::follow(const incident::Record& event) {
+void Placement::follow(const incident::Record& event) {
   const std::string& name = event.object();
   if (is(event, "renamed") && name.starts_with("vm/")) {
     const std::string former = "vm/" + field(event, "from");
@@ -35,12 +35,10 @@ bool Placement::follow(const incident::Record& event) {
     set(name, roles_[former]);
     set(former, {});
   }
-  if (!roles_.contains(name)) return false;
-  const Role before = roles_.at(name);
-  if (is(event, "vm-state")) set(name, {field(event, "to"), before.owner});
-  if (is(event, "owner") || is(event, "group-owner")) set(name, {before.state, field(event, "to")});
-  if (is(event, "volume-state")) set(name, {before.state, field(event, "coordinator")});
-  return roles_.at(name).owner != before.owner;
+  if (!roles_.contains(name)) return;
+  if (is(event, "vm-state")) set(name, {field(event, "to"), roles_.at(name).owner});
+  if (const std::string owner = owner_in(event); !owner.empty())
+    set(name, {roles_.at(name).state, owner});
 }
 
 std::vector<std::string> Placement::vms_on(const std::string& node) const {
@@ -218,6 +216,11 @@ bool RunHistory::was_surprised(const Sent* request, std::int64_t time) const {
   const std::int64_t decided = request == nullptr ? time : start_of_statement(*request);
   return std::ranges::any_of(
       blind_spots_, [&](const BlindSpot& spot) { return spot.from <= time && decided < spot.to; });
+}
+
+std::string owner_in(const incident::Record& event) {
+  if (is(event, "owner") || is(event, "group-owner")) return field(event, "to");
+  return is(event, "volume-state") ? field(event, "coordinator") : "";
 }
 
 bool is_same_statement(const Origin& one, const Origin& other) {

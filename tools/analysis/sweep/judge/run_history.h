@@ -37,9 +37,7 @@ class Placement {
  public:
   explicit Placement(const EndState& start);
 
-  // Returns true if the event gives its object another owner.
-  bool follow(const incident::Record& event);
-  const std::string& owner_of(const std::string& role) const { return roles_.at(role).owner; }
+  void follow(const incident::Record& event);
   // Returns the clustered VMs that run on the node.
   std::vector<std::string> vms_on(const std::string& node) const;
   bool is_empty(const std::string& node) const { return !running_.contains(node); }
@@ -103,6 +101,8 @@ class RunHistory {
   std::vector<BlindSpot> blind_spots_;
 };
 
+// Returns the node that owns the event's object afterwards, or an empty text if it names none.
+std::string owner_in(const incident::Record& event);
 bool is_same_statement(const Origin& one, const Origin& other);
 Problem problem_at(const Request* request, std::string check, std::string text);
 Problem problem_at(const Sent* sent, std::string check, std::string text);

@@ -122,8 +122,8 @@ std::vector<Problem> emulation_warnings(const ProgramEnd& end) {
                                              incident::first_few(ignored)});
   }
   if (end.exit == 0 && !end.errors.empty()) {
-    warnings.push_back(
-        {"errors", "the script goes on after an error: " + last_line_of(end.errors.front())});
+    warnings.push_back({kDisplayedErrors,
+                        "the script goes on after an error: " + last_line_of(end.errors.front())});
   }
   return warnings;
 }

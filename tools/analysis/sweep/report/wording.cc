@@ -151,7 +151,7 @@ std::vector<std::string> environment_notes(const json::object& result) {
   std::vector<std::string> notes;
   if (const auto missing = texts_at(result, "missing_commands"); !missing.empty()) {
     notes.push_back(std::string(kWarningLabel) + "failsim lacks the " +
-                    boost::join(missing, ", the ") + ".");
+                    boost::join(missing, ", the ") + ", unless that is a mistake in the script.");
     notes.push_back("To write stand-ins, copy " + text_at(result, "mocks_template") +
                     (result.at("mocked").as_array().empty()
                          ? ", fill it in, and add --mocks FILE to the command."
