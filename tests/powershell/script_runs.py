@@ -166,8 +166,8 @@ class Quick(ScriptTest):
         self.assertIn("may not have done its job", self.failsim("run", broken).stdout)
         (run,) = self.result("fault sweep", broken, "--only", "start:quorum-lost")["runs"]
         self.assertEqual((run["verdict"], run["check"]), ("inconclusive", "failed calls"))
-        move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV02"
-        (run,) = self.result("fault sweep", move, "--only", "migrate/web:leader-dies-before")["runs"]
+        move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV01"
+        (run,) = self.result("fault sweep", move, "--only", "migrate/web:source-dies-before")["runs"]
         self.assertEqual((run["outcome"], run["check"]), ("false-success", "owner"), run)
 
     def test_missing_powershell_is_reported_with_its_installation(self):
