@@ -114,9 +114,16 @@ void add_summary(MigrationAccount& account, const pb::Task& task, bool is_record
         "The source node sent " + show_size(statistics.bytes_sent()) +
         (statistics.rounds() == 0 ? "" : " in " + counted(statistics.rounds(), "round")) + ".");
   }
-  for (std::string& outcome : outcomes_of(account.affected, account.now_ns))
-    summary.push_back(std::move(outcome));
   const bool has_restarted = task.job().restarted_elsewhere();
+  const std::vector<Interruption>& affected = account.affected;
+  if (affected.size() == 1 && affected.front().restarted && affected.front().end_ns != 0) {
+    summary.push_back(account.vm + " lost its memory and was restarted after " +
+                      (affected.front().is_estimate ? "up to " : "") + span_text(account.downtime) +
+                      " of downtime.");
+  } else {
+    for (std::string& outcome : outcomes_of(affected, account.now_ns))
+      summary.push_back(std::move(outcome));
+  }
   if (account.affected.empty() && has_restarted)
     summary.emplace_back("The VM lost its memory and was restarted.");
   if (account.affected.empty() && account.downtime != 0) {

@@ -124,7 +124,15 @@ void Inquiry::follow_job(TaskId id, Job& job) {
     job.origin->is_unresolved = true;
   }
   if (job.failure == nullptr) return;
-  quote(*job.failure, report != nullptr ? *report : *job.events.back());
+  const Record& end = report != nullptr ? *report : *job.events.back();
+  if (job.failure == absences_.at(object_of(job.link.first), end.wall_time_ns())) {
+    // The incident already says what happened to the source node, and where the VM went.
+    remark(*job.failure, end,
+           {"The live [migration|migrations] of @ to # failed.", vm, {}, name_of(job.link.second)});
+    job.failure->has_failure = true;
+  } else {
+    quote(*job.failure, end);
+  }
   if (job.origin != job.failure)
     remark(*job.origin, first, {"@ began a live migration that did not complete.", vm});
 }

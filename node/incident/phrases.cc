@@ -17,9 +17,8 @@ std::string in_two_units(std::int64_t count, const char* large, const char* smal
 std::string span_text(Duration span) {
   const auto rounded = [span](Duration unit) { return (span + unit / 2) / unit; };
   if (span <= 0) return "0 s";
-  if (rounded(kMillisecond) < 1000) {
-    return std::to_string(std::max<Duration>(1, rounded(kMillisecond))) + " ms";
-  }
+  // Milliseconds are rounded down, as in the JSON, so that all commands print the same downtime.
+  if (span < kSecond) return std::to_string(std::max<Duration>(1, span / kMillisecond)) + " ms";
   if (const std::int64_t tenths = rounded(kSecond / 10); tenths < 600) {
     return std::to_string(tenths / 10) +
            (tenths % 10 == 0 ? "" : "." + std::to_string(tenths % 10)) + " s";

@@ -65,7 +65,7 @@ std::string_view outcome_of(const Interruption& one) {
                            : "@ [was|were] disconnected for #.";
   if (one.why_still_down == kMayStillRun) return "@ [has|have] been unmonitored for #.";
   if (one.end_ns == 0) return "@ [is|are] still down after #.";
-  if (one.restarted) return "@ restarted after #.";
+  if (one.restarted) return "@ [was|were] down for #, and [was|were] restarted.";
   if (one.cause == pb::Outage::PAGE_WAIT) return "@ stalled for #, waiting for pages.";
   if (one.to.empty())
     return one.is_deleted ? "@ [was|were] down for #, and [has|have] since been deleted."

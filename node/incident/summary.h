@@ -6,7 +6,7 @@
 namespace failsim::incident {
 
 Incident finish(Draft draft, const History& history, std::int64_t now);
-// Returns a sentence for each kind of outcome, such as "24 VMs restarted after 4 min 21 s."
+// Returns a sentence for each kind of outcome, such as "web was down for 4 min 21 s."
 std::vector<std::string> outcomes_of(const std::vector<Interruption>& affected, std::int64_t now);
 // Returns the sentences that say what the evidence cannot show about the time after `since_ns`.
 std::vector<std::string> limits_of(const Evidence& evidence, const History& history,

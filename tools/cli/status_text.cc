@@ -4,7 +4,7 @@
 #include <functional>
 #include <map>
 
-#include "cluster/property/profile.h"
+#include "cluster/base/unicode.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/output.h"
 #include "tools/base/readable.h"
@@ -20,8 +20,8 @@ constexpr std::size_t kFaultsNamed = 3;
 
 using RowText = std::function<std::string(const json::object&)>;
 
-// Returns an empty string if no fault is active.
-std::string active_faults_line(const json::object& status) {
+// Returns the kind of each active fault.
+std::vector<std::string> active_fault_kinds(const json::object& status) {
   std::map<std::uint64_t, std::string>
       faults;  // A fault has one row for each node that it affects.
   for (const json::value& part : array_in(status, "faults"_opt)) {
@@ -30,7 +30,10 @@ std::string active_faults_line(const json::object& status) {
   std::vector<std::string> kinds;
   kinds.reserve(faults.size());
   for (const auto& [id, kind] : faults) kinds.push_back(kind);
-  if (kinds.empty()) return "";
+  return kinds;
+}
+
+std::string active_faults_line(const std::vector<std::string>& kinds) {
   return counted(kinds.size(), "fault") + (kinds.size() == 1 ? " is" : " are") +
          " active: " + first_names(kinds, kFaultsNamed) + ". See: failsim fault list";
 }
@@ -120,9 +123,31 @@ std::string vms_text(const json::object& status, const ProblemList& problems, bo
          attention_table(columns, vms, needs_attention, screen);
 }
 
+// Continues a sentence whose subject is the cluster.
 std::string quorum_phrase(const json::object& status) {
-  return std::string(lacks_quorum(status) ? "quorum false" : "quorum true") + ", leader " +
-         plain_in(status, "leader");
+  if (lacks_quorum(status)) return "has no quorum";
+  return is_null_in(status, "leader")
+             ? "has quorum, but no leader"
+             : "has quorum, and " + text_in(status, "leader") + " is the leader";
+}
+
+std::string status_headline(const json::object& status, std::size_t problems, std::size_t faults) {
+  const std::string cluster = "Cluster " + plain_in(status, "cluster");
+  std::string counts = problems == 0 ? "" : counted(problems, "problem");
+  if (faults != 0) counts += (counts.empty() ? "" : " and ") + counted(faults, "active fault");
+  const std::string quorum = quorum_phrase(status) + ".";
+  if (lacks_quorum(status))
+    return cluster + (counts.empty() ? " " + quorum : " has no quorum. It has " + counts + ".");
+  return cluster + (counts.empty() ? " is healthy" : " has " + counts) + ". It " + quorum;
+}
+
+// If the text is too long for one line, its last sentence begins a new line. That sentence is
+// usually a command to copy.
+std::string marked_lines(const std::string& text, std::size_t width) {
+  const std::string line = "  ! " + text;
+  const std::size_t last = line.rfind(". ");
+  if (columns_of(line) <= width || last == std::string::npos) return folded(line + "\n", width);
+  return folded(line.substr(0, last + 1) + "\n      " + line.substr(last + 2) + "\n", width);
 }
 
 }  // namespace
@@ -137,36 +162,31 @@ bool lacks_quorum(const json::object& status) {
 
 std::string status_text(const json::object& status, bool shows_all, const Screen& screen) {
   const ProblemList problems(status.at("problems").as_array());
-  const std::string faults = active_faults_line(status);
-  const std::size_t count = problems.rows().size() + (faults.empty() ? 0 : 1);
-  std::string head = "cluster " + plain_in(status, "cluster") +
-                     (count == 0 ? " is healthy" : " has " + counted(count, "problem")) + ": " +
-                     quorum_phrase(status) + "\n";
-  for (const std::string& line : problems.lines()) head += "  ! " + line + "\n";
-  if (!faults.empty()) head += "  ! " + faults + "\n";
-  const std::string profile = is_null_in(status, "profile"_opt)
-                                  ? ""
-                                  : "\n" + profile_sentence(text_in(status, "profile"_opt)) + "\n";
+  const std::vector<std::string> faults = active_fault_kinds(status);
   const std::size_t width = wrapping_width(screen);
-  return folded(head, width) + "\n" + nodes_text(status, problems, shows_all, screen) +
-         vms_text(status, problems, shows_all, screen) + folded(profile, width);
+  std::string head =
+      folded(status_headline(status, problems.rows().size(), faults.size()) + "\n", width);
+  for (const std::string& line : problems.lines()) head += marked_lines(line, width);
+  if (!faults.empty()) head += marked_lines(active_faults_line(faults), width);
+  return head + "\n" + nodes_text(status, problems, shows_all, screen) +
+         vms_text(status, problems, shows_all, screen);
 }
 
 std::string status_line(const json::object& status) {
   const ProblemList problems(status.at("problems").as_array());
-  std::string line = quorum_phrase(status);
+  std::string line = "The cluster " + quorum_phrase(status) + ".";
   const json::array& nodes = array_in(status, "nodes");
   const json::array& vms = array_in(status, "vms");
   if (nodes.size() > kFewNodes || vms.size() > kFewVms) {
-    line += "; " + node_counts(nodes, problems) +
+    line += " " + node_counts(nodes, problems) +
             (vms.empty() ? "" : "; " + vm_counts(vms, problems)) + ".";
     for (const std::string& problem : problems.lines(1)) line += " " + problem;
-    const std::string faults = active_faults_line(status);
-    return faults.empty() ? line : line + " " + faults;
+    const std::vector<std::string> faults = active_fault_kinds(status);
+    return faults.empty() ? line : line + " " + active_faults_line(faults);
   }
   for (const json::value& node : nodes) {
     const std::string name = plain(node.at("name"));
-    line += ", " + name + " " +
+    line += (line.ends_with('.') ? " " : ", ") + name + " " +
             problems.with_labels(displayed_node_state(node.as_object()), "node", name);
   }
   for (const json::value& vm : vms) line += ", " + vm_phrase(vm.as_object(), problems);
@@ -175,13 +195,6 @@ std::string status_line(const json::object& status) {
     line += (line.ends_with('.') ? " " : ". ") + plain(problem.at("summary"));
   }
   return line;
-}
-
-std::string profile_sentence(std::string_view profile) {
-  if (profile != kFastProfile) return "Profile: Windows Server " + std::string(profile) + ".";
-  return "Profile: fast. For the slower defaults of Windows Server, create the cluster with "
-         "--profile " +
-         std::string(profiles()[1].name) + " to " + std::string(profiles().back().name) + ".";
 }
 
 }  // namespace failsim::cli

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "tools/base/json.h"
 #include "tools/base/table.h"
@@ -17,8 +16,5 @@ bool lacks_quorum(const json::object& status);
 std::string status_text(const json::object& status, bool shows_all, const Screen& screen);
 // Returns a single line, for a log.
 std::string status_line(const json::object& status);
-
-// Names the profile. With the default profile, it also mentions the others.
-std::string profile_sentence(std::string_view profile);
 
 }  // namespace failsim::cli

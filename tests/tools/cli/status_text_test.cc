@@ -59,7 +59,9 @@ std::size_t lines_within_80_columns(const std::string& text) {
 
 TEST(StatusText, ASmallClusterIsListedInFull) {
   const std::string text = status_text(healthy_status(3, 6), false, 80);
-  EXPECT_TRUE(text.starts_with("cluster lab is healthy")) << text;
+  EXPECT_TRUE(
+      text.starts_with("Cluster lab is healthy. It has quorum, and CORP-HV-10 is the leader.\n"))
+      << text;
   EXPECT_NE(text.find("CORP-PRD-APP-105"), std::string::npos) << text;
 }
 
@@ -76,7 +78,7 @@ TEST(StatusText, BeginsWithWhatIsWrong) {
   kill_first_node(status);
   const std::string text = status_text(status, false, 80);
   EXPECT_TRUE(
-      text.starts_with("cluster lab has 21 problems: quorum true, leader CORP-HV-10\n"
+      text.starts_with("Cluster lab has 21 problems. It has quorum, and CORP-HV-10 is the leader.\n"
                        "  ! Node CORP-HV-10 is Down. It is off. See: failsim explain incident\n"
                        "  ! 20 VMs are stranded: CORP-PRD-APP-100, "))
       << text;
@@ -91,7 +93,7 @@ TEST(StatusText, TheLossOfQuorumComesFirst) {
   status["vms"] = nullptr;
   add_problem(status, {diagnosis::ReasonId::kNoQuorum, "lab", "It lacks votes."});
   const std::string text = status_text(status, false, 80);
-  EXPECT_TRUE(text.starts_with("cluster lab has 2 problems: quorum false")) << text;
+  EXPECT_TRUE(text.starts_with("Cluster lab has no quorum. It has 2 problems.\n")) << text;
   EXPECT_EQ(text.find("\n  ! The cluster has no quorum."), text.find('\n')) << text;
 }
 
@@ -112,8 +114,23 @@ TEST(StatusText, AFaultOnTwoNodesCountsOnce) {
   json::object status = healthy_status(3, 0);
   status["faults"] = json::array(2, json::object{{"id", 1}, {"kind", "link-cut"}});
   const std::string text = status_text(status, false, 80);
-  EXPECT_TRUE(text.starts_with("cluster lab has 1 problem")) << text;
+  EXPECT_TRUE(text.starts_with("Cluster lab has 1 active fault.")) << text;
   EXPECT_NE(text.find("! 1 fault is active: link-cut."), std::string::npos) << text;
+}
+
+TEST(StatusText, ACommandIsNotSplitAcrossLines) {
+  json::object status = healthy_status(3, 0);
+  add_problem(status,
+              {diagnosis::ReasonId::kNodeDown, "CORP-HV-10", "Its computer has lost power."});
+  const std::string text = status_text(status, false, 80);
+  EXPECT_NE(text.find("power.\n      See: failsim explain incident\n"), std::string::npos) << text;
+}
+
+TEST(StatusText, GivesNoAdviceOnProfiles) {
+  json::object status = healthy_status(3, 1);
+  const std::string text = status_text(status, false, 80);
+  status["profile"] = "fast";
+  EXPECT_EQ(status_text(status, false, 80), text);
 }
 
 TEST(Top, ADeadNodeIsOnTheSmallestScreenHoweverManyVmsHaveProblems) {

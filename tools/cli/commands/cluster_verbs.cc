@@ -20,7 +20,6 @@
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
 #include "tools/cli/listing.h"
-#include "tools/cli/status_text.h"
 #include "tools/cli/verb.h"
 #include "tools/control/drain.h"
 
@@ -44,6 +43,14 @@ std::string from_outside(const json::object& endpoints) {
          host + "/v1/status";
 }
 
+std::string profile_sentence(std::string_view profile) {
+  if (profile != kFastProfile)
+    return "The cluster has the defaults of Windows Server " + std::string(profile) + ".";
+  return "Default timeouts are short. For those of Windows Server, create a cluster with "
+         "--profile " +
+         std::string(profiles().back().name) + ".";
+}
+
 void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
   if (context.json()) return context.output().data(endpoints);
   const json::array& nodes = array_in(endpoints, "nodes");
@@ -56,8 +63,10 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
     if (!lack.empty()) context.output().message("Only single cmdlets are supported. " + lack);
   }
   const ClusterDirectory directory(text_in(endpoints, "directory"));
-  context.output().message(
-      profile_sentence(ClusterState::born(bootstrap_in(directory)).profile().name));
+  if (!goes_on) {
+    context.output().message(
+        profile_sentence(ClusterState::born(bootstrap_in(directory)).profile().name));
+  }
   if (endpoints.at("backend") == "virtual") context.output().message(kVirtualClusterNote);
   const bool only = Registry(state_directory()).running().size() == 1;
   const std::string failsim =
@@ -70,15 +79,15 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
                                     " is only partly running. Next:\n" + failsim +
                                     "explain quorum");
   }
-  context.output().message(
-      "Cluster " + text_in(endpoints, "cluster") + " is ready in " +
-      text_in(endpoints, "directory") +
-      (goes_on ? " and has kept its previous state (to start over: failsim up --fresh)" : "") +
-      ". Next:\n" + failsim + "vm create web --start\n" +
-      (nodes.size() > 1
-           ? failsim + "migrate web --to " + text_in(nodes[1].as_object(), "name") + "\n"
-           : "") +
-      failsim + "status --watch" + from_outside(endpoints));
+  std::string text =
+      "Cluster " + text_in(endpoints, "cluster") + " is ready in " + directory.path().string();
+  if (goes_on) {
+    text += " and has kept its previous state (to start over: failsim up --fresh). Next:\n";
+  } else {
+    text += ". Next:\n" + failsim + "vm create web --start\n";
+    if (nodes.size() > 1) text += failsim + "migrate web\n";
+  }
+  context.output().message(text + failsim + "status" + from_outside(endpoints));
 }
 
 // With two clusters, every later command has to choose one of them.
@@ -137,11 +146,16 @@ int down(Context& context, const Arguments& arguments) {
   const std::optional<Tie> tie = read_tie(directory);
   const std::string until =
       tie ? " until process " + std::to_string(tie->owner.pid) + " exits." : ".";
+  std::string data = ".";
+  if (is_purged) {
+    data = ", and its data has been removed.";
+  } else if (description.is_virtual) {
+    data = "; a virtual cluster keeps nothing but its logs and events.";
+  } else if (ran) {
+    data = "; " + directory.path().string() + " keeps its state" + until;
+  }
   context.output().message("Cluster " + description.name + (ran ? " is down" : " was not running") +
-                           (description.is_virtual ? "; a virtual cluster keeps nothing but its logs and events."
-                            : is_purged            ? ", and its data has been removed."
-                            : ran ? "; " + directory.path().string() + " keeps its state" + until
-                                  : "."));
+                           data);
   if (context.json()) {
     context.output().data(json::object{{"cluster", description.name},
                                        {"directory", directory.path().string()},

@@ -85,10 +85,6 @@ void show_fault(Context& context, const control::InjectedFault& fault, const std
                               : ", until " + time_text(until);
   context.output().line("fault " + std::to_string(fault.id) + ": " + fault::to_text(fault.order) +
                         (is_over ? ", done" : end));
-  for (const json::value& hit : array_in(row, "hits")) {
-    context.output().line("  " + performer_column().text(hit.as_object()) +
-                          " performs: " + text_in(hit.as_object(), "order"));
-  }
   if (!fault.weakened.empty()) context.output().message(fault.weakened);
   if (is_over)
     return context.output().message("This was a one-time fault; there is nothing to heal.");

@@ -33,7 +33,7 @@ int wait_for_condition(Context& context, const Arguments& arguments) {
     context.client().get("/v1/status");  // It reports that nothing runs.
   const json::object waited = wait_until_met(context.client(), condition, timeout, since);
   if (context.json()) context.output().data(waited);
-  context.output().message("The condition was met after " +
+  context.output().message("The condition is met, after a wait of " +
                            show_duration_ms(number_in(waited, "waited_ms")) + ".");
   return 0;
 }

@@ -80,7 +80,7 @@ TEST(Account, FoldsVmsAndNamesTheSettingsAsTheyWereThen) {
                         "HV02 lost power (fault 1).", "HV02 missed 20 heartbeats and was isolated",
                         "SameSubnetThreshold = 20", "ResiliencyDefaultPeriod = 4 min",
                         "24 VMs failed over to HV01 and HV03.", "BootTime = 5 s",
-                        "24 VMs restarted after 4 min 2", "sql is still down after up to 5 min"));
+                        "24 VMs were down for 4 min 2", "sql is still down after up to 5 min"));
   EXPECT_LE(std::ranges::count(text, '\n'), 24);
 }
 
@@ -186,7 +186,8 @@ TEST(Account, JoinsFaultsAcrossAnAdvanceOfTheClock) {
   const Evidence evidence = after({"do: time advance 5h", "fault: power-off HV02", "pause: 100ms",
                                    "do: time advance 2h", "pause: 5s", "do: time advance 1h"});
   EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("HV02 lost power (fault 1)."));
-  EXPECT_THAT(text_of(evidence), has("web restarted after 2 h.", "advanced the clock"));
+  EXPECT_THAT(text_of(evidence),
+              has("web was down for 2 h, and was restarted.", "advanced the clock"));
 }
 
 TEST(Account, SaysWhenOlderOutagesAndEventsAreGone) {
@@ -203,8 +204,7 @@ TEST(Account, KnowsThatANodeReturnedAfterTheEventIsGone) {
              "do: migrate web --to HV02", "pause: 5s", "do: property set vm/db BootTime 1"});
   for (std::uint64_t number = 1; evidence.state.events().size() > 1; ++number)
     evidence.state.erase_event(number);
-  EXPECT_THAT(text_of(evidence),
-              has("Nothing is wrong now.", "killed HV02.\n  web restarted after"));
+  EXPECT_THAT(text_of(evidence), has("Nothing is wrong now.", "killed HV02.\n  web was down for"));
 }
 
 TEST(Account, EndsTheIncidentOfAnEvictedNode) {
@@ -325,8 +325,9 @@ TEST(MigrationAccount, NamesWhatEndedTheJob) {
         "web");
   };
   EXPECT_THAT(ended_by("fault: kill HV03"), has("Cause: HV03 crashed (fault 2).", "no downtime"));
-  EXPECT_THAT(ended_by("fault: power-off HV02"),
-              has("Cause: HV02 lost power (fault 2).", "web restarted after"));
+  EXPECT_THAT(
+      ended_by("fault: power-off HV02"),
+      has("Cause: HV02 lost power (fault 2).", "web lost its memory and was restarted after"));
   EXPECT_THAT(ended_by("fault: link-cut HV02->HV03 class=data"),
               has("Cause: Traffic from HV02 to HV03 was cut (fault 2)."));
   EXPECT_THAT(ended_by("do: migrate cancel web"), has("Cause: An operator canceled"));
