@@ -4,6 +4,20 @@
 #include "node/incident/inquiry.h"
 
 namespace failsim::incident {
+namespace {
+
+// Returns the task that was evicting the node at this time, or null.
+const pb::Task* eviction_task_at(const ClusterState& state, const std::string& node,
+                                 std::int64_t time) {
+  for (const auto& [id, task] : state.tasks()) {
+    if (task->kind() == "evict" && task->object() == node && task->created_wall_ns() <= time &&
+        (!task->complete() || time <= task->ended_wall_ns()))
+      return &*task;
+  }
+  return nullptr;
+}
+
+}  // namespace
 
 void Inquiry::follow_infrastructure(const Record& event) {
   const std::string& kind = event.kind();
@@ -18,7 +32,10 @@ void Inquiry::follow_infrastructure(const Record& event) {
     pauses_[event.node()].push_back(&event);
     if (event_field(event, "drain").flag()) drain_of(event);
   } else if (is(event, "drain-ended")) {
-    quote(drain_of(event), event);
+    Draft& drain = drain_of(event);
+    const pb::Task* eviction = eviction_task_at(state_, object_of(event.node()), time);
+    if (eviction == nullptr || eviction->result() != 0 || eviction->created_wall_ns() == time)
+      quote(drain, event);
     drains_.end(object_of(event.node()), time);
   } else if (is(event, "node-resumed")) {
     const Episodes::Episode* drain = drains_.latest(object_of(event.node()), time);
@@ -78,7 +95,11 @@ Draft& Inquiry::follow_departure(const Record& event) {
   const std::string name = subject_of(event);
   Draft* draft = nullptr;
   if (reason == Why::EVICTED) {
-    draft = &planned(event, " evicted " + name + ".");
+    const pb::Task* eviction = eviction_task_at(state_, object_of(node), time);
+    const Episodes::Episode* drain = drains_.latest(object_of(node), time);
+    const bool has_emptied_node =
+        eviction != nullptr && drain != nullptr && drain->from >= eviction->created_wall_ns();
+    draft = has_emptied_node ? drain->draft : &planned(event, " evicted " + name + ".");
   } else if (verdict.is_empty() && reason == Why::QUORUM_FORCED) {
     draft = &requested(event, " forced quorum.");
   } else if (verdict.is_empty() && context.has_left()) {
@@ -226,8 +247,12 @@ Draft& Inquiry::drain_of(const Record& event) {
   const std::int64_t end = std::min(history_.next_drain_end(node, time), now_);
   const Verdict stop = is_of_its_own ? Verdict() : blame_.for_exit(node, time, end + kSecond);
   const bool is_for_stop = !stop.causes.empty() && stop.causes.front()->is_graceful;
-  Draft& draft = is_for_stop ? draft_of(*stop.causes.front())
-                             : planned(event, " drained " + name_of(node) + ".");
+  // The eviction of a node that still has roles begins with a forced drain.
+  std::string deed = " drained ";
+  if (const pb::Task* eviction = eviction_task_at(state_, object_of(node), time))
+    deed = eviction->complete() && eviction->result() == 0 ? " evicted " : " asked to evict ";
+  Draft& draft =
+      is_for_stop ? draft_of(*stop.causes.front()) : planned(event, deed + name_of(node) + ".");
   if (!is_for_stop && !event.context().is_reset()) draft.incident.cause.object = object_of(node);
   draft.incident.start_ns = std::min(draft.incident.start_ns, time);
   drains_.begin(object_of(node), time, draft);

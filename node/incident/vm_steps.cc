@@ -111,7 +111,13 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
               {},
               field(event, "to")};
   if (!is_failover(event)) {
-    step.pattern = "@ [was|were] moved to #.";
+    bool is_forced = false;
+    for (const Record* earlier : between(role.events, 0, time)) {
+      if (is(*earlier, "vm-moves")) is_forced = reason_code(*earlier) == Why::NODE_DRAINED_BY_FORCE;
+      if (is(*earlier, "owner") && earlier->number() < event.number()) is_forced = false;
+    }
+    step.pattern =
+        is_forced ? "@ [was|were] turned off, and assigned to #." : "@ [was|were] moved to #.";
   } else if (reason == Why::OWNER_GONE) {
     const Duration delay = history_.cluster_value("ClusterGroupWaitDelay", time) * kSecond;
     if (!stays && delay != 0 &&

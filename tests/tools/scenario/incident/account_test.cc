@@ -317,6 +317,14 @@ TEST(MigrationAccount, HasWaitsPhasesRoundsAndDowntime) {
   EXPECT_FALSE(migration_account_of(evidence, "mail").ok());
 }
 
+TEST(Account, AnEvictionThatTurnsVmsOffIsNotToldAsADrain) {
+  const Evidence evidence = after({"do: node evict HV02", "pause: 1min"}, "realistic: true");
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("An operator evicted HV02."));
+  EXPECT_THAT(text_of(evidence),
+              AllOf(has("web was turned off", "web was down for", "HV02 was evicted"),
+                    Not(has("drain")), Not(has("No outage was traced"))));
+}
+
 TEST(MigrationAccount, NamesWhatEndedTheJob) {
   const auto ended_by = [](const std::string& step) {
     return migration_of(
