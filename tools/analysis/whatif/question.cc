@@ -61,6 +61,19 @@ void warn_of_stopped_groups(const ClusterState& before, const ClusterState& afte
   }
 }
 
+// Returns an error if the case loses a network or a volume that is only a default.
+std::optional<Error> undescribed_loss(const Case& one, const DescribedParts& described) {
+  if (!one.interfaces.empty() && !described.networks) {
+    return bad_question("The input describes no networks, so their loss cannot be analyzed.",
+                        "List them in a cluster file, as in networks: [LAN, Cluster].");
+  }
+  if (!one.volumes.empty() && !described.volumes) {
+    return bad_question("The input describes no volumes, so their loss cannot be analyzed.",
+                        "List them in a cluster file, as in volumes: {Volume1: {}}.");
+  }
+  return std::nullopt;
+}
+
 class Inquiry {
  public:
   Inquiry(const Question& question, const Subject& subject)
@@ -110,10 +123,20 @@ std::optional<Error> Inquiry::check_cases(const Forecast& cluster) const {
   if (is_named()) {
     const Result<Case> named = named_in(cluster);
     if (!named) return named.error();
+    // An export omits Volume1 if that is the only volume, so --lose may name it.
+    if (auto error = undescribed_loss(named.value(), {.networks = subject_.described.networks}))
+      return error;
     const std::string kind(name(named.value().kind));
     if (required_.empty() || std::ranges::count(required_, named.value().kind) != 0) return {};
     return bad_question("--require: the case that is named is of the kind " + kind + ".",
                         "Write --require " + kind + ".");
+  }
+  for (const CaseKind kind : all_case_kinds()) {
+    const std::string word(name(kind));
+    if (!has_word(question_.only, word) && !has_word(question_.require, word)) continue;
+    for (const Case& one : cases_of(cluster.state(), cluster.names(), kind)) {
+      if (auto error = undescribed_loss(one, subject_.described)) return error;
+    }
   }
   for (const auto& [option, kinds] : {std::pair("--only", only_), {"--require", required_}}) {
     if (kinds.empty() || !cases_in(cluster, kinds).empty()) continue;
@@ -135,11 +158,8 @@ std::vector<Case> Inquiry::cases_in(const Forecast& cluster, const Kinds& kinds)
     return cases;
   }
   for (const CaseKind kind : kinds) {
-    if ((kind == CaseKind::kNetwork || kind == CaseKind::kInterface) &&
-        !subject_.has_known_networks)
-      continue;
     for (Case& one : cases_of(cluster.state(), cluster.names(), kind)) {
-      cases.push_back(std::move(one));
+      if (!undescribed_loss(one, subject_.described)) cases.push_back(std::move(one));
     }
   }
   return cases;
@@ -147,7 +167,12 @@ std::vector<Case> Inquiry::cases_in(const Forecast& cluster, const Kinds& kinds)
 
 Scope Inquiry::scope_of(const Forecast& cluster, const Kinds& usual) const {
   if (is_named()) return {{named_in(cluster).value().kind}, named_in(cluster).take()};
-  return {!required_.empty() ? required_ : !only_.empty() ? only_ : usual, std::nullopt};
+  Kinds kinds = !required_.empty() ? required_ : !only_.empty() ? only_ : usual;
+  // Without its networks, the verdict is not about every single failure, so it names what it
+  // covers.
+  if (!subject_.described.networks && std::ranges::count(kinds, CaseKind::kNetwork) != 0)
+    std::erase_if(kinds, [&](CaseKind kind) { return cases_in(cluster, {kind}).empty(); });
+  return {std::move(kinds), std::nullopt};
 }
 
 Requirement Inquiry::requirement_of(const Forecast& cluster, const Prediction& known) const {
@@ -218,6 +243,9 @@ Result<Answer> Inquiry::answer() {
   const auto depth = is_overview ? Forecast::Depth::kOverview : Forecast::Depth::kFull;
   Answer answer{as_it_is.prediction(cases_in(as_it_is, shown), depth), question_.changes};
   answer.warnings = subject_.warnings;
+  if (is_named() && undescribed_loss(named_in(cluster).value(), subject_.described))
+    answer.warnings.emplace_back(
+        "The input lists no volumes, so all VMs are assumed to share one.");
   answer.assumptions = assumptions_of(cluster);
   warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
   if (!question_.changes.empty())

@@ -10,6 +10,7 @@
 #include "cluster/base/error.h"
 #include "tools/analysis/whatif/answer.h"
 #include "tools/analysis/whatif/rolling/night_answer.h"
+#include "tools/backend/cluster_file/cluster_file.h"
 
 namespace failsim::whatif {
 
@@ -18,8 +19,8 @@ struct Subject {
   ClusterState state;
   Names names;
   std::vector<std::string> warnings = {};
-  bool has_known_networks = true;  // A CSV inventory does not tell, so it has no network cases.
-  bool has_quorum = true;          // Without quorum, a running cluster meets no requirement.
+  DescribedParts described = {};
+  bool has_quorum = true;  // Without quorum, a running cluster meets no requirement.
   std::vector<IgnoredColumns> ignored_columns = {};
   // A fault is active whose effect the state does not show, so no requirement can be confirmed.
   bool has_hidden_faults = false;

@@ -34,6 +34,14 @@ struct SetupStep {
   bool waits = false;           // until all before it has come to its end
 };
 
+// The optional parts that a file describes. A cluster gets a default for each of the others, about
+// which a what-if analysis must give no verdict.
+struct DescribedParts {
+  bool networks = true;
+  bool volumes = true;
+  bool witness = true;
+};
+
 struct ClusterFile {
   std::string name = "failsim";
   Names names;
@@ -43,6 +51,7 @@ struct ClusterFile {
   std::map<NodeId, SiteId> chosen_sites;  // where a node's site does not follow from its number
   std::string first_volume;               // empty = Volume1
   bool uses_node_memory = false;  // A node has the memory that the caller gave for such nodes.
+  DescribedParts described;
   std::vector<std::pair<std::string, Value>> settings;  // of the cluster, at its birth
   std::vector<SetupStep> steps;
   std::map<NodeId, std::vector<records::Change>> records;  // Only `up --import` uses them.

@@ -92,7 +92,8 @@ void FileReader::read_cluster(const YAML::Node& node) {
   read_warnings(root.take("warnings"));
   file_.names = {{}, {site_name(1)}, {network_name(1)}};
   read_layout(root.take("sites"), "SiteCount", kLastSite, file_.names.sites);
-  read_layout(root.take("networks"), "NetworkCount", kLastNetwork, file_.names.networks);
+  const Entry* networks = root.take("networks");
+  read_layout(networks, "NetworkCount", kLastNetwork, file_.names.networks);
   if (const Entry* nodes = root.take("nodes")) read_nodes(*nodes);
   if (file_.names.nodes.empty()) {
     return problems_.add(version->position, "The cluster has no nodes.",
@@ -119,13 +120,17 @@ void FileReader::read_cluster(const YAML::Node& node) {
   groups_.set_services(service_resources(configured));
   builder_.each_in(root.take("network-settings"), [this](const Entry& one) { read_network(one); });
   const Entry* first = root.take("first-volume");
+  file_.described = {networks != nullptr, first != nullptr, witness != nullptr};
   first_volume_ = builder_.parsed(first, as_written).value_or(first_volume_);
   if (first_volume_ != kFirstVolume) {
     if (const auto error = volume_name_refused(first_volume_)) builder_.refuse(*first, *error);
     file_.first_volume = first_volume_;
   }
   hardware_.declare_volume(first_volume_);
-  builder_.each_in(root.take("volumes"), [this](const Entry& volume) { read_volume(volume); });
+  builder_.each_in(root.take("volumes"), [this](const Entry& volume) {
+    file_.described.volumes = true;
+    read_volume(volume);
+  });
   builder_.each_in(root.take("disks"), [this](const Entry& disk) { read_disk(disk); });
   builder_.each_in(root.take("vms"), [this](const Entry& vm) { groups_.read_group(vm, true); });
   builder_.each_in(root.take("groups"),

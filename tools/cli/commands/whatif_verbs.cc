@@ -57,10 +57,20 @@ bool has_quorum_now(Context& context) {
 whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments) {
   if (!arguments.all("FILE").empty()) {
     whatif::ClusterInput input = cluster_in_files(arguments.all("FILE"), arguments);
+    const whatif::DescribedParts described = input.cluster->described;
+    // The reader of a CSV inventory has already said what such files lack.
+    if (!input.is_inventory && !described.networks) {
+      input.warnings.emplace_back(
+          "The file lists no networks, so the loss of a network is not analyzed.");
+    }
+    if (!input.is_inventory && !described.witness && !arguments.given("--witness")) {
+      input.warnings.emplace_back(
+          "The file does not say whether there is a witness, so only the nodes vote (--witness).");
+    }
     return {std::move(input.cluster->state),
             std::move(input.cluster->names),
             std::move(input.warnings),
-            !input.is_inventory,
+            described,
             true,
             std::move(input.ignored_columns)};
   }
