@@ -26,6 +26,10 @@ add_test(NAME Manual.CheckersFindWhatTheyAreFor
           ${PROJECT_BINARY_DIR}/tests/powershell/installed)
 set_tests_properties(Manual.HasNoDeadLink Manual.CheckersFindWhatTheyAreFor PROPERTIES LABELS e2e TIMEOUT 300)
 
+add_test(NAME Hints.NameCommandsThatParse
+  COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/hints.py $<TARGET_FILE:failsim> ${PROJECT_SOURCE_DIR})
+set_tests_properties(Hints.NameCommandsThatParse PROPERTIES LABELS e2e TIMEOUT 300)
+
 # The script of the manual's pictures still works. The pictures in docs/images are not replaced.
 add_test(NAME Manual.PictureCanBeMade
   COMMAND ${PROJECT_SOURCE_DIR}/tests/e2e/dashboard/run $<TARGET_FILE:failsim> picture.js .)

@@ -149,6 +149,8 @@ TEST_F(BrokenMigration, IsSuspendedInEveryView) {
                            "vm show suspend", "task list", "job list"}) {
     EXPECT_NE(run_text(view).out.find("Suspended"), std::string::npos) << view;
   }
+  EXPECT_NE(run_text("migrate suspend suspend").err.find("'failsim migrate resume suspend'"),
+            std::string::npos);
   EXPECT_EQ(text_in(object("migrate resume suspend"), "status"), "Data Transfer");
   EXPECT_GT(number_in(object("migrate show suspend"), "total_ms"), 0U);
   for (const auto& [request, state] :

@@ -5,21 +5,11 @@
 #include <iterator>
 
 #include "tools/cli/verb.h"
-#include "tools/scenario/command_aliases.h"
 
 namespace failsim::cli {
 namespace {
 
 using scenario::Alias;
-
-const std::vector<Alias>& all_aliases() {
-  static const std::vector<Alias> kAliases = [] {
-    std::vector<std::string> paths;
-    for (const Verb& verb : all_verbs()) paths.push_back(verb.path);
-    return scenario::aliases_for(paths);
-  }();
-  return kAliases;
-}
 
 // Returns the positions of the first two words that are not global options or their values.
 std::vector<std::size_t> command_positions(const std::vector<std::string>& words) {
@@ -35,6 +25,15 @@ std::vector<std::size_t> command_positions(const std::vector<std::string>& words
 }
 
 }  // namespace
+
+const std::vector<Alias>& all_aliases() {
+  static const std::vector<Alias> kAliases = [] {
+    std::vector<std::string> paths;
+    for (const Verb& verb : all_verbs()) paths.push_back(verb.path);
+    return scenario::aliases_for(paths);
+  }();
+  return kAliases;
+}
 
 std::vector<std::string> aliases_of(const std::string& path) {
   std::vector<std::string> names;

@@ -5,7 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "tools/scenario/command_aliases.h"
+
 namespace failsim::cli {
+
+const std::vector<scenario::Alias>& all_aliases();
 
 // Returns the aliases of the command with this path, such as "vm stop" for "vm shutdown".
 std::vector<std::string> aliases_of(const std::string& path);

@@ -11,7 +11,9 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/base/errors.h"
+#include "tools/cli/aliases.h"
 #include "tools/cli/command_groups.h"
+#include "tools/cli/verb.h"
 
 namespace failsim::cli {
 namespace {
@@ -79,6 +81,10 @@ bool is_harmless(const CLI::App* command) {
   return command->get_require_subcommand_min() > 0 || is_one_of(command->get_name(), kReading);
 }
 
+std::string last_word_of(const std::string& path) {
+  return path.substr(path.rfind(' ') + 1);
+}
+
 // A command that changes something is suggested only to a user who clearly meant to type it.
 std::string command_meant(const std::string& typed, const CLI::App* app) {
   std::string meant;
@@ -88,6 +94,11 @@ std::string command_meant(const std::string& typed, const CLI::App* app) {
         is_one_slip_apart(typed, name) || (typed.size() > 2 && name.starts_with(typed));
     if (is_harmless(command) && is_near) return name;
     if (meant.empty() && is_misspelling(typed, name)) meant = name;
+  }
+  for (const scenario::Alias& alias : all_aliases()) {
+    const std::string name = last_word_of(alias.name);
+    const bool is_in_group = " " + alias.name == path_of(app) + " " + name;
+    if (meant.empty() && is_in_group && is_misspelling(typed, name)) meant = name;
   }
   return meant;
 }
@@ -120,13 +131,30 @@ void find_commands(const CLI::App* group, const std::function<bool(const CLI::Ap
   }
 }
 
-// A user often knows the right word, but not its group: "drain" is in the help of `node pause`.
+// Returns each command that has this flag, together with the flag.
+std::vector<std::string> commands_with_flag(const std::string& name) {
+  std::vector<std::string> commands;
+  for (const Verb& verb : all_verbs()) {
+    for (const Argument& argument : verb.arguments) {
+      if (argument.kind == Argument::Kind::kFlag && argument.name.ends_with(name))
+        commands.push_back(verb.path + " " + name);
+    }
+  }
+  return commands;
+}
+
+// A user often knows the right word, but not its place. The word may name a subcommand, an alias or
+// a flag. Only if it is none of these are the commands' descriptions searched.
 std::vector<std::string> related_commands(const std::string& typed, const CLI::App* program) {
   constexpr std::size_t kMostRelated = 8;
   constexpr std::size_t kShortestKeyword = 4;
   const std::string word = failsim::folded(typed);
   std::vector<std::string> paths;
   find_commands(program, [&](const CLI::App* one) { return one->get_name() == word; }, paths);
+  for (const scenario::Alias& alias : all_aliases()) {
+    if (last_word_of(alias.name) == word) paths.push_back(alias.name);
+  }
+  if (paths.empty()) paths = commands_with_flag("--" + word);
   const auto is_described = [&](const CLI::App* one) {
     return one->get_require_subcommand_min() == 0 && description_has_word(one, word);
   };

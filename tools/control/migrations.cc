@@ -1,5 +1,7 @@
 #include "tools/control/migrations.h"
 
+#include "cluster/base/units.h"
+#include "cluster/migration/job.h"
 #include "cluster/request/commands.h"
 
 namespace failsim::control {
@@ -26,7 +28,11 @@ Task<TaskId> suspend_or_resume(Cluster& cluster, std::string vm, RequestedState 
          "See its state: 'failsim migrate list'.");
   }
   if (reply.message().empty()) fail(request::state_not_reached(vm));
-  fail(Code::kInvalidState, reply.message(), reply.next());
+  // The reply's own hint names the states of RequestStateChange, which this caller does not use.
+  const bool is_suspended = stands_still(static_cast<JobState>(reply.job_state()));
+  fail(Code::kInvalidState, reply.message(),
+       is_suspended ? "Continue it with 'failsim migrate resume " + shell_word(vm) + "'."
+                    : "Follow it with 'failsim migrate watch " + shell_word(vm) + "'.");
 }
 
 bool is_still_active(Faults& faults, const fault::MigrationFault& fault, const Strike& strike) {

@@ -104,7 +104,10 @@ TEST_F(CommandLineTest, HelpShowsTheEverydayCommandsOnOneScreen) {
 TEST_F(CommandLineTest, AGuessedCommandLeadsToTheRightOne) {
   expect_refused("sweep", 64, "Related commands: fault sweep.");
   expect_refused("kill node-1", 64, "node kill");
-  expect_refused("drain node-1", 64, "node pause");
+  expect_refused("drain node-1", 64, "Related commands: node drain.");
+  expect_refused("stop web", 64, "vm stop");
+  expect_refused("purge", 64, "down --purge");
+  expect_refused("node drian node-1", 64, "Did you mean \"drain\"?");
   expect_refused("Dashboard", 64, "Related commands: ui");
   expect_refused("node bounce", 64, " restart");
   expect_refused("launch", 64, " up,");
@@ -202,6 +205,37 @@ TEST_F(CommandLineTest, ConditionsAndFiltersAreCheckedBeforeAClusterIsAsked) {
   expect_refused("vm stop web --all", 64, "--all");
   expect_refused("vm rm --where onwer_node='x'", 64, "\"owner_node\"");
   expect_refused({"vm", "rm", "--where", ""}, 64, "--where");
+}
+
+TEST_F(CommandLineTest, WhatifGivesNoVerdictOnWhatTheFileDoesNotDescribe) {
+  const fs::path file = state_ / "cluster.yaml";
+  const std::string whatif = "whatif " + file.string();
+  const std::string bare =
+      "failsim-cluster: 1\nnodes: {A: {memory: 8GiB}, B: {memory: 8GiB}, C: {memory: 8GiB}}\n"
+      "vms: {web: {owner: A, memory: 1GiB}}\n";
+  std::ofstream(file) << bare;
+  const auto prints = [&](const std::string& options, const char* part) {
+    const Outcome outcome = run(whatif + options);
+    EXPECT_EQ(outcome.exit, 0) << outcome.err;
+    return outcome.out.find(part) != std::string::npos;
+  };
+  EXPECT_FALSE(prints("", "A network is lost"));
+  EXPECT_FALSE(prints("", "add network"));
+  EXPECT_TRUE(prints("", "lists no networks"));
+  EXPECT_TRUE(prints("", "No change is needed to survive the loss of any node."));
+  EXPECT_FALSE(prints(" --require single", "every single failure"));
+  EXPECT_TRUE(prints("", "whether there is a witness"));
+  EXPECT_FALSE(prints(" --witness none", "whether there is a witness"));
+  EXPECT_TRUE(prints(" --lose Volume1", "lists no volumes"));
+  for (const char* options : {" --lose network-1", " --only interface", " --require node,network"})
+    expect_refused(whatif + options, 64, "describes no networks");
+  expect_refused(whatif + " --only volume", 64, "describes no volumes");
+  expect_refused(whatif + " --only site,switch,witness", 64, "no such case");
+
+  std::ofstream(file) << bare << "networks: [LAN]\nwitness: none\nvolumes: {Volume1: {}}\n";
+  EXPECT_TRUE(prints("", "A network is lost"));
+  EXPECT_FALSE(prints("", "Warning"));
+  EXPECT_TRUE(prints(" --only volume", "Volume1 is lost"));
 }
 
 TEST_F(CommandLineTest, MissingAndSuperfluousWordsAreUsageErrors) {

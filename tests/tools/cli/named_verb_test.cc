@@ -47,7 +47,9 @@ TEST_F(NamedVerb, IsFoundAmongOptionsAndTheirValues) {
 TEST_F(NamedVerb, ThatThereIsNotIsRefusedWithTheNearestOne) {
   EXPECT_EQ(refusal({"staus"}), "`failsim` has no command \"staus\". Did you mean \"status\"?");
   EXPECT_EQ(refusal({"vm", "migarte"}),
-            "`failsim vm` has no command \"migarte\". Its commands: create. See: failsim vm --help");
+            "`failsim vm` has no command \"migarte\". Did you mean \"migrate\"?");
+  EXPECT_EQ(refusal({"vm", "bounce"}),
+            "`failsim vm` has no command \"bounce\". Its commands: create. See: failsim vm --help");
   EXPECT_EQ(refusal({"vm", "create", "--strat"}),
             "`failsim vm create` has no option \"--strat\". Did you mean \"--start\"?");
   EXPECT_EQ(named({"vm", "create", "--strat"}, false), " vm create") << "nobody asked";

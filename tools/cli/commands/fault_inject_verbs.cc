@@ -3,6 +3,7 @@
 #include <chrono>
 #include <ctime>
 #include <random>
+#include <set>
 
 #include "cluster/base/units.h"
 #include "cluster/fault/describe.h"
@@ -85,6 +86,12 @@ void show_fault(Context& context, const control::InjectedFault& fault, const std
                               : ", until " + time_text(until);
   context.output().line("fault " + std::to_string(fault.id) + ": " + fault::to_text(fault.order) +
                         (is_over ? ", done" : end));
+  // A target such as owner(web) does not say which nodes are affected.
+  std::set<std::string> resolved;
+  for (const json::value& hit : array_in(row, "hits"))
+    resolved.insert(text_in(hit.as_object(), "order"));
+  resolved.erase(text_in(row, "order"));
+  for (const std::string& order : resolved) context.output().line("  applied as: " + order);
   if (!fault.weakened.empty()) context.output().message(fault.weakened);
   if (is_over)
     return context.output().message("This was a one-time fault; there is nothing to heal.");

@@ -3,6 +3,7 @@
 #include <iostream>
 #include <thread>
 
+#include "cluster/base/units.h"
 #include "tools/analysis/matrix/matrix.h"
 #include "tools/analysis/matrix/page.h"
 #include "tools/cli/verb.h"
@@ -46,8 +47,8 @@ void print_case(const matrix::Judged& one, std::ostream& out) {
 }
 
 void print_wrong(const matrix::Judged& one, std::ostream& out) {
-  out << matrix::name(one.what) << ": " << one.wrong << "\n  failsim matrix --only '"
-      << matrix::name(one.what) << "'\n";
+  out << matrix::name(one.what) << ": " << one.wrong << "\n  failsim matrix --only "
+      << shell_word(matrix::name(one.what)) << "\n";
 }
 
 int list_cases(Context& context, const std::vector<matrix::Case>& cases) {

@@ -136,7 +136,7 @@ std::string outcome_phrase(const request::Typed& command, const control::NodeOut
            : node.pid == 0  ? "is booting"
            : command.has("--force-quorum")
                ? "is running, and its copy of the cluster database is now authoritative"
-               : "runs";
+               : "is running";
   }
   const bool restarts = command.verb == "node restart";
   if (command.has("--service")) return "has stopped its Cluster service";

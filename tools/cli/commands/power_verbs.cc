@@ -19,7 +19,7 @@ int change_power(const std::string& verb, Context& context, const Arguments& arg
       nodes.emplace_back(context.names().node(node));
   });
   context.output().message("Cluster " + context.description().name +
-                           (stops ? " has stopped." : " runs."));
+                           (stops ? " has stopped." : " is running."));
   if (context.json()) context.output().data(json::object{{"nodes", nodes}});
   return 0;
 }

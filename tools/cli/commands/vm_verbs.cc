@@ -154,7 +154,7 @@ std::vector<Verb> vm_verbs() {
                    "of the cluster database, even if the node or the cluster has stopped")},
        "  failsim vm show web\n  failsim vm show web --stored\n",
        show_vm},
-      method("start", "Start a VM, from its saved state if it has one", "runs."),
+      method("start", "Start a VM, from its saved state if it has one", "is running."),
       method("save", "Save a VM's state and turn it off", "is saved."),
       method("pause", "Pause a VM", "is paused."),
       method("resume", "Resume a paused VM", "is running again."),

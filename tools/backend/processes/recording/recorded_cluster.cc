@@ -110,7 +110,7 @@ void require_whole(const RecordedCluster& cluster) {
          "Only " + std::to_string(recorded) + " of " + std::to_string(newest) + " starts of " +
              node_name(node) +
              " were recorded, so the history is incomplete and cannot be checked.",
-         "Record a cluster from its creation: failsim up --record in a new directory.");
+         "Record a cluster from its creation: run 'failsim up --record' in a new directory.");
   }
 }
 
