@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(failsim VERSION 0.4.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
+project(failsim VERSION 0.5.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
 
 include(cmake/options.cmake)
 include(cmake/hardening.cmake)
@@ -16,6 +16,8 @@ file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/analysis/sweep/overrides ${PROJECT_
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/python ${PROJECT_BINARY_DIR}/share/failsim/python SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tools/windows/install-powershell
   ${PROJECT_BINARY_DIR}/share/failsim/install-powershell SYMBOLIC)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/doc/failsim)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests/examples ${PROJECT_BINARY_DIR}/share/doc/failsim/examples SYMBOLIC)
 
 add_subdirectory(cluster)
 add_subdirectory(storage)
