@@ -20,6 +20,14 @@ foreach(page README.md CONTRIBUTING.md ${pages})
   set_tests_properties(Manual.${page} PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
 
+add_test(NAME Manual.InstalledReadme COMMAND bash -ec [[
+    prefix=$(mktemp -d)
+    trap 'rm -rf "$prefix"' EXIT
+    "$0" --install "$1" --prefix "$prefix" >/dev/null
+    "$2" "$prefix/bin/failsim" "$prefix/share/doc/failsim/README.md" --powershell "$1/tests/powershell/installed"]]
+  ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/type-page)
+set_tests_properties(Manual.InstalledReadme PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
+
 add_test(NAME Manual.HasNoDeadLink COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-links ${PROJECT_SOURCE_DIR})
 add_test(NAME Manual.CheckersFindWhatTheyAreFor
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/self_test.py $<TARGET_FILE:failsim>

@@ -8,10 +8,10 @@ endforeach()
 
 # The programs of docs/how-to/sweep.md. The last two take too long for the quick run.
 set(run_sweep ${CMAKE_CURRENT_SOURCE_DIR}/run sweep $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
-foreach(program exit-code stale-owner creates-twice endless-poll no-resume next-node)
+foreach(program exit-code stale-owner creates-twice endless-poll failed-drain next-node)
   add_test(NAME Deep/Sweep.${program} COMMAND ${run_sweep} whole ${program})
   set_tests_properties(Deep/Sweep.${program} PROPERTIES LABELS e2e TIMEOUT 3600 SKIP_RETURN_CODE 77 PROCESSORS 2)
-  if(NOT program MATCHES "^(next-node|no-resume)$")
+  if(NOT program MATCHES "^(next-node|failed-drain)$")
     add_test(NAME Example.sweep.${program} COMMAND ${run_sweep} quick ${program})
     set_tests_properties(Example.sweep.${program} PROPERTIES LABELS e2e COST 200 TIMEOUT 300 SKIP_RETURN_CODE 77)
   endif()

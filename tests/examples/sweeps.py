@@ -25,10 +25,10 @@ PROGRAMS = {
                       "extra checkpoint"),
     "endless-poll": (f"{VIRTUAL} --timeout 1m -- {PYTHON}", "migrate.py", "migrate/web:migration-canceled",
                      "timeout"),
-    "no-resume": ("--import vms.csv --script", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "overlap"),
+    "failed-drain": ("--import cluster.yaml --script", "Patch-Cluster.ps1", "pauseNode/HV01:migration-fails", "outage"),
     "next-node": (f"{PROCESSES} --winrm -- ansible-playbook", "patch.yaml", "resumeNode/HV01:refused", "overlap"),
 }
-SLOW = {"no-resume", "next-node"}
+SLOW = {"failed-drain", "next-node"}
 REPEAT = int(os.environ.get("TEST_REPEAT", "1"))
 REPLAYS = 2 * REPEAT
 
