@@ -32,7 +32,7 @@ class WriteBatch;
 
 namespace failsim {
 
-// As docs/internals/design.md counts them.
+// tests/e2e/stores/README.md lists the formats.
 inline constexpr std::uint32_t kStoreFormat = 14;
 
 struct RocksStoreOptions {

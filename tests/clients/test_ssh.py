@@ -1,4 +1,4 @@
-"""Debian's sshd, set up as docs/how-to/remote.md says."""
+"""Debian's sshd, set up as docs/how-to/ssh.md says."""
 import getpass
 import json
 import os

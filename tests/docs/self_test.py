@@ -42,6 +42,10 @@ class TypePage(InFolder):
                   + block("sh tested-by=tools/demo", "false") + block("sh", 'echo "$word $(cat a/b)"'),
                   0, "one two")
 
+    def test_a_quoted_output_may_be_shortened_and_have_other_numbers(self):
+        self.type(block("sh", "echo 'node-1 took  12.5 ms'", "echo left out", "! ls missing-file")
+                  + block("text output", "node-1 took 9 ms", "", "ls: ... 'missing-file'..."), 0, "left out")
+
     def test_broken_pages_fail(self):
         for text, message in [
             (block("sh", "true", "failsim no-such-command", "true"), "page.md:3: exit status"),
@@ -53,6 +57,10 @@ class TypePage(InFolder):
             ("```sh\ntrue\n", "never closed"),
             (block("", "true"), "no language"),
             (block("bash", "true"), "unknown language"),
+            (block("sh", "echo node-1") + block("text output", "node-2"), "page.md:6: the commands did not print"),
+            (block("sh", "echo a", "echo b") + block("text output", "b", "a"), "did not print this line: a"),
+            (block("sh", "false") + block("text output", "a"), "page.md:2: exit status"),
+            (block("text output", "a"), "must follow an sh block"),
             (block("sh skip", "true"), "unknown mark"),
             (block("sh tested-by=tests/nothing", "true"), "does not exist"),
             (block("text file=../outside", "true"), "relative path"),

@@ -8,6 +8,8 @@ Every code block must be fenced, start in the first column and name its language
                       between them share one session. PSModulePath names failsim's modules.
   LANG file=NAME      Is saved as NAME, and not run.
   LANG tested-by=PATH Is not run. PATH is the test or script in the repository that runs it.
+  text output         Quotes what the last sh block has printed. Its lines must occur there in this order.
+                      Any number matches a number, "..." matches any text, and the amount of white space is free.
   text, yaml, ...     Is not run.
 
 The page sees none of the user's clusters, and fails if it leaves one of its own running.
@@ -57,6 +59,33 @@ def language_and_marks(block):
     return language, dict(mark.partition("=")[::2] for mark in marks)
 
 
+def quoted_block(blocks, quote):
+    """Returns the sh block whose output the block `quote` shows, or None if there is none."""
+    before = blocks[:blocks.index(quote)]
+    return before[-1] if before and before[-1].info == "sh" else None
+
+
+def quotes(blocks, folder):
+    """Yields each quoted output, its sh block, and the file that gets the real output."""
+    for block in blocks:
+        if "output" in language_and_marks(block)[1]:
+            yield block, quoted_block(blocks, block), folder / f"line-{block.line}.out"
+
+
+def misquoted_lines(quote, printed):
+    """Yields (line, message) for each line of the quote that is not in the printed text, or not in order."""
+    remaining = [" ".join(line.split()) for line in printed.splitlines()]
+    for number, line in enumerate(quote.lines, quote.line + 1):
+        pieces = re.split(r"(\.\.\.|(?<![\w-])\d+(?:[.,]\d+)*)", " ".join(line.split()))
+        pattern = "".join(re.escape(piece) if index % 2 == 0 else ".*" if piece == "..." else r"\d[\d.,]*"
+                          for index, piece in enumerate(pieces))
+        matches = [index for index, real in enumerate(remaining) if re.fullmatch(pattern, real)]
+        if matches:
+            del remaining[:matches[0] + 1]
+        elif pattern:
+            yield number, f"the commands did not print this line: {line}"
+
+
 def format_errors(prose, blocks):
     """Yields (line, message) for each code block that breaks the rules above."""
     for number, (before, line) in enumerate(zip([""] + prose, prose), 1):
@@ -73,8 +102,11 @@ def format_errors(prose, blocks):
         elif language not in LANGUAGES:
             yield block.line, f"unknown language '{language}'; use one of: {' '.join(LANGUAGES)}"
         for mark, value in marks.items():
-            if mark not in ("file", "tested-by"):
-                yield block.line, f"unknown mark '{mark}'; use file= or tested-by="
+            if mark == "output":
+                if quoted_block(blocks, block) is None:
+                    yield block.line, "an output must follow an sh block that is run"
+            elif mark not in ("file", "tested-by"):
+                yield block.line, f"unknown mark '{mark}'; use file=, tested-by= or output"
             elif not value or Path(value).is_absolute() or ".." in Path(value).parts:
                 yield block.line, f"{mark}= needs a relative path without '..'"
             elif mark == "tested-by" and not (ROOT / value).exists():
@@ -113,6 +145,9 @@ def write_script(blocks, page_length, folder):
                 script[block.line - 1] = shlex.join(
                     ["pwsh", "-NoProfile", "-NonInteractive", "-File", str(path)])
             session[body] = block.lines
+    for _, commands, output in quotes(blocks, folder):
+        script[commands.line - 1] += f"exec 8>&1 9>&2 >{shlex.quote(str(output))} 2>&1"
+        script[commands.line + len(commands.lines)] += "exec >&8 2>&9 8>&- 9>&-"
     for path, lines in sessions.items():
         path.write_text("\n".join(lines))
     path = folder / "page.sh"
@@ -229,6 +264,12 @@ def main():
                 passed = run_script(script, scratch / "work", environment, options.timeout)
             finally:
                 left_running = stop_clusters(options.failsim, scratch, environment)
+            for quote, _, output in quotes(blocks, scratch):
+                printed = output.read_text() if output.exists() else ""
+                print(printed, end="", flush=True)
+                for line, message in misquoted_lines(quote, printed) if passed else ():
+                    print(f"{options.page}:{line}: {message}", file=sys.stderr)
+                    passed = False
             if not passed:
                 sys.exit(1)
             if left_running:

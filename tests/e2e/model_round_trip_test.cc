@@ -1,5 +1,5 @@
 // A reset, a snapshot and an export forget nothing that a client can write. The exceptions are
-// those of docs/how-to/testing.md and docs/how-to/whatif.md.
+// those of docs/reference/reset.md and docs/how-to/whatif.md.
 #include "tests/e2e/changed_cluster.h"
 
 namespace failsim::test {
