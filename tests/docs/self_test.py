@@ -44,7 +44,7 @@ class TypePage(InFolder):
 
     def test_a_quoted_output_may_be_shortened_and_have_other_numbers(self):
         self.type(block("sh", "echo 'node-1 took  12.5 ms'", "echo left out", "! ls missing-file")
-                  + block("text output", "node-1 took 9 ms", "", "ls: ... 'missing-file'..."), 0, "left out")
+                  + block("text output", "node-1 took 1.2 s", "", "ls: ... 'missing-file'..."), 0, "left out")
 
     def test_broken_pages_fail(self):
         for text, message in [

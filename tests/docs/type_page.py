@@ -9,7 +9,7 @@ Every code block must be fenced, start in the first column and name its language
   LANG file=NAME      Is saved as NAME, and not run.
   LANG tested-by=PATH Is not run. PATH is the test or script in the repository that runs it.
   text output         Quotes what the last sh block has printed. Its lines must occur there in this order.
-                      Any number matches a number, "..." matches any text, and the amount of white space is free.
+                      Numbers and durations may differ, "..." matches any text, and the amount of white space is free.
   text, yaml, ...     Is not run.
 
 The page sees none of the user's clusters, and fails if it leaves one of its own running.
@@ -34,6 +34,8 @@ ROOT = Path(__file__).resolve().parents[2]
 LANGUAGES = ("sh powershell text yaml json csv ini toml xml http python go javascript cpp proto "
              "cmake dockerfile").split()
 SKIPPED = 77
+# A number or a duration in an output, but not a part of a name such as node-1.
+FIGURE = r"(?<![\w-])\d+(?:[.,]\d+)*(?: (?:ms|s|min)\b)?"
 
 # What an example may use although a machine can lack it, and the check of tests/skips/needs.sh for it.
 NEEDS = {
@@ -76,8 +78,8 @@ def misquoted_lines(quote, printed):
     """Yields (line, message) for each line of the quote that is not in the printed text, or not in order."""
     remaining = [" ".join(line.split()) for line in printed.splitlines()]
     for number, line in enumerate(quote.lines, quote.line + 1):
-        pieces = re.split(r"(\.\.\.|(?<![\w-])\d+(?:[.,]\d+)*)", " ".join(line.split()))
-        pattern = "".join(re.escape(piece) if index % 2 == 0 else ".*" if piece == "..." else r"\d[\d.,]*"
+        pieces = re.split(rf"(\.\.\.|{FIGURE})", " ".join(line.split()))
+        pattern = "".join(re.escape(piece) if index % 2 == 0 else ".*" if piece == "..." else FIGURE
                           for index, piece in enumerate(pieces))
         matches = [index for index, real in enumerate(remaining) if re.fullmatch(pattern, real)]
         if matches:
