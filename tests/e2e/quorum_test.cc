@@ -83,6 +83,16 @@ TEST_F(Quorum, AResetLeavesIsolationAndDynamicQuorumOff) {
   EXPECT_FALSE(flag_in(object("quorum show"), "is_dynamic"));
 }
 
+TEST_F(Quorum, AnOrderlyDownLeavesOutANodeThatHasJustStopped) {
+  ASSERT_EQ(run("up --detach").exit, 0);
+  object("vm create web --memory 16MiB --owner node-2 --start");
+  object("node stop node-2");
+  ASSERT_EQ(run("down --offline").exit, 0);
+  ASSERT_EQ(run("up --detach").exit, 0);
+  EXPECT_TRUE(until([&] { return enum_name_in(vm("web"), "state") == "Running"; }));
+  EXPECT_EQ(number_in(vm("web"), "boots"), 1u);
+}
+
 TEST_F(Quorum, AnOrderlyDownSavesTheVmsAndUpRestoresThem) {
   ASSERT_EQ(run("up --detach").exit, 0);
   object("vm create web --memory 16MiB --owner node-2 --start");

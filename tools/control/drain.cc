@@ -74,6 +74,8 @@ Task<std::string> drain_for_upgrade(Cluster& cluster, NodeId node) {
 Task<> take_groups_offline(Cluster& cluster, bool computers_stay_on) {
   std::vector<NodeRow> rows = co_await cluster.nodes();
   std::erase_if(rows, [](const NodeRow& row) { return !row.is_up; });
+  // A node that has just stopped is still Up in the cluster database, but it cannot be drained.
+  std::erase_if(rows, [&cluster](const NodeRow& row) { return !cluster.runs_service(row.id); });
   // All nodes are paused first, so that no group has anywhere to go.
   for (const NodeRow& row : rows) {
     if (!row.is_paused) co_await cluster.ask(pause_until_start(row.id, false, false));
