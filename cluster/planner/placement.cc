@@ -51,7 +51,10 @@ std::string describe(const Demand& demand, const Candidate& candidate) {
     return "it has only " + show_mebibytes(host.memory_free) + " of memory free";
   }
   std::string text = "it owns " + std::to_string(host.vms) + (host.vms == 1 ? " VM" : " VMs");
-  if (host.other_groups != 0) text += " and " + std::to_string(host.other_groups) + " without a VM";
+  if (host.other_groups != 0) {
+    text += " and " + std::to_string(host.other_groups) +
+            (host.other_groups == 1 ? " other role" : " other roles");
+  }
   if (demand.anchor == id_of(host)) text += ", including one with the same affinity rule";
   if (demand.conflicts.contains(id_of(host))) {
     text += ", including one of the same anti-affinity class";

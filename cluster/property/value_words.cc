@@ -118,6 +118,18 @@ std::optional<std::int64_t> number_in_words(const PropertySpec& spec, std::strin
   return static_cast<std::int64_t>(quantity.value() / unit->factor);
 }
 
+std::string words_for_number(std::string_view property, std::string_view unit,
+                             std::int64_t number) {
+  for (const ValueWord& one : kValueWords) {
+    if (one.property == property && one.number == number) return std::string(one.word);
+  }
+  if (unit == "switch" && (number == 0 || number == 1)) return number == 1 ? "yes" : "no";
+  // The largest DWORD is never a quantity. It stands for a default, or for no limit.
+  if (number == UINT32_MAX || std::ranges::count(kPropertyUnits, unit, &PropertyUnit::name) == 0)
+    return "";
+  return std::to_string(number) + " " + std::string(unit);
+}
+
 std::string other_forms_of(const PropertySpec& spec) {
   if (const PropertyUnit* unit = convertible_unit(spec)) {
     return " It counts whole " + std::string(unit->name) + ", and may be written like " +

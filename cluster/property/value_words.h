@@ -1,5 +1,5 @@
-// Reads property values in the words and units that Windows shows, such as "High", "True" or
-// "2min". Cluster files, scenarios and the command line all use it through parse().
+// Reads and writes property values in the words and units that Windows shows, such as "High",
+// "True" or "2min". Cluster files, scenarios and the command line all read them through parse().
 #pragma once
 
 #include <cstdint>
@@ -21,6 +21,9 @@ std::optional<bool> parse_truth(std::string_view text);
 // Returns the number, in the property's unit, that a word or a quantity stands for. Returns nothing
 // for any other text, and for a quantity that is not a whole number of that unit.
 std::optional<std::int64_t> number_in_words(const PropertySpec& spec, std::string_view text);
+// The reverse of number_in_words: returns "High", "yes" or "250 ms" for a number of the property
+// with this name and unit. Returns an empty string if the number speaks for itself.
+std::string words_for_number(std::string_view property, std::string_view unit, std::int64_t number);
 // Returns a sentence with a leading space about what number_in_words accepts, or an empty string.
 std::string other_forms_of(const PropertySpec& spec);
 

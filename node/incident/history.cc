@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "cluster/property/value_words.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/votes.h"
@@ -37,7 +38,9 @@ std::string value_text(const PropertySpec& spec, std::uint64_t value) {
       return span_text(static_cast<Duration>(value) * length);
     }
   }
-  return std::to_string(value) + (spec.unit.ends_with("/s") ? " " + std::string(spec.unit) : "");
+  const std::string words =
+      words_for_number(spec.name, spec.unit, static_cast<std::int64_t>(value));
+  return words.empty() || spec.unit == "switch" ? std::to_string(value) : words;
 }
 
 }  // namespace

@@ -54,6 +54,13 @@ std::string readable_text(const std::string& text) {
   return text.empty() ? "-" : text;
 }
 
+// The API writes an ownership epoch as "1.205", which is not a fraction.
+std::string readable_epoch(const std::string& epoch) {
+  const std::size_t dot = epoch.find('.');
+  if (dot == std::string::npos) return readable_text(epoch);
+  return epoch.substr(dot + 1) + " (recovery epoch " + epoch.substr(0, dot) + ")";
+}
+
 }  // namespace
 
 std::string label_of(std::string_view key) {
@@ -84,7 +91,8 @@ bool is_enumeration(const json::value& value) {
 
 std::string readable(std::string_view key, const json::value& value) {
   if (value.is_bool()) return value.get_bool() ? "yes" : "no";
-  if (value.is_string()) return readable_text(plain(value));
+  if (value.is_string())
+    return key == "epoch" ? readable_epoch(plain(value)) : readable_text(plain(value));
   if (value.is_uint64() || (value.is_int64() && value.get_int64() >= 0)) {
     const FieldUnit* unit = unit_of_field(key);
     return unit == nullptr ? plain(value) : unit->show(value.to_number<std::uint64_t>());

@@ -9,6 +9,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/migration/outcome_words.h"
+#include "cluster/property/value_words.h"
 #include "node/model/model.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/base/csv.h"
@@ -223,6 +224,35 @@ std::vector<std::string> fields_of(const model::Class* type, const json::array& 
   return fields;
 }
 
+json::object with_numbers_in_words(const model::Class* type, json::object object) {
+  if (type == nullptr) return object;
+  for (const model::Property& property : type->properties) {
+    json::value* value = object.if_contains(property.names.json);
+    if (value == nullptr || !value->is_int64()) continue;
+    const PropertySpec* spec = type->stored ? find(*type->stored, property.stored) : nullptr;
+    const std::string words =
+        spec == nullptr ? "" : words_for_number(spec->name, spec->unit, value->get_int64());
+    if (!words.empty()) {
+      *value = words;
+    } else if (value->get_int64() == UINT32_MAX) {
+      *value = "not set";
+    }
+  }
+  return object;
+}
+
+Column property_column(const std::string& key) {
+  return {key, "", [key](const json::object& property) {
+            const json::value value = field_or_null(property, key);
+            const std::string unit = text_in(property, "unit"_opt);
+            if (!value.is_int64() || unit == "switch") return readable(key, value);
+            const std::string words =
+                words_for_number(text_in(property, "name"), unit, value.get_int64());
+            if (words.empty()) return plain(value);
+            return words.starts_with(plain(value)) ? words : plain(value) + " (" + words + ")";
+          }};
+}
+
 void print_list(Context& context, const Arguments& arguments, Listing listing,
                 const json::array& rows) {
   const bool needs_problems =
@@ -251,7 +281,10 @@ void print_list(Context& context, const Arguments& arguments, Listing listing,
     context.output().message(rows.empty() ? listing.if_none
                                           : nothing_matches(arguments, listing, rows));
   } else {
-    std::cout << table_text(columns, matching, screen_of(STDOUT_FILENO)) << std::flush;
+    json::array shown;
+    for (const json::value& row : matching)
+      shown.push_back(with_numbers_in_words(listing.type, row.as_object()));
+    std::cout << table_text(columns, shown, screen_of(STDOUT_FILENO)) << std::flush;
     if (needs_problems && selected.empty()) print_causes(context, problems, kind, matching);
   }
 }
@@ -278,7 +311,8 @@ void print_with_problems(Context& context, const Columns& columns, const std::st
                          const json::object& object) {
   if (context.json()) return context.output().data(object);
   const ProblemList problems = read_problems(context.client()).of(kind, {plain(object.at("name"))});
-  std::vector<Row> lines = detail_lines(with_problem_labels(columns, problems, kind), object);
+  std::vector<Row> lines = detail_lines(with_problem_labels(columns, problems, kind),
+                                        with_numbers_in_words(model::find_class(kind), object));
   for (const json::value& problem : problems.rows()) {
     lines.push_back({"problem", plain(problem.at("summary")) + " " + plain(problem.at("cause"))});
   }

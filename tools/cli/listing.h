@@ -65,6 +65,12 @@ Argument select_option();
 // Returns the JSON fields of the class, followed by any others that the rows have.
 std::vector<std::string> fields_of(const model::Class* type, const json::array& rows);
 
+// Replaces the numbers that are codes or have a unit with text, such as "Medium" for the priority
+// 2000. Only tables and `show` commands use it; JSON, CSV and filters keep the numbers.
+json::object with_numbers_in_words(const model::Class* type, json::object object);
+// Returns a column for a number in a row of GET /v1/properties: "2000 (Medium)" or "250 ms".
+Column property_column(const std::string& key);
+
 // Filters the rows as the arguments ask, and prints them in the chosen format.
 void print_list(Context& context, const Arguments& arguments, Listing listing,
                 const json::array& rows);

@@ -23,6 +23,7 @@ TEST(Readable, FlagsTimesAndEmptyValuesAreWords) {
   EXPECT_EQ(readable("is_core", false), "no");
   EXPECT_EQ(readable("size_bytes", nullptr), "-");
   EXPECT_EQ(readable("switch", ""), "-");
+  EXPECT_EQ(readable("epoch", "1.205"), "205 (recovery epoch 1)");
   EXPECT_EQ(readable("booted", "2026-12-22T00:30:09.123Z"), "2026-12-22 00:30:09 UTC");
   EXPECT_EQ(readable("elapsed_time", "00000000000002.500000:000"), "2.5 s");
   EXPECT_EQ(first_names({"a", "b", "c", "d"}, 2), "a, b and 2 more");

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "node/model/model.h"
+
 namespace failsim::cli {
 namespace {
 
@@ -16,6 +18,21 @@ json::object vm(std::uint64_t state, const std::string& name) {
           {"guest", {{"counter", 7}, {"executing", true}}}};
 }
 
+TEST(Listing, ShowsCodesAndUnitsInWords) {
+  const auto shown = [](const char* key, std::int64_t number) {
+    return plain(with_numbers_in_words(model::find_class("group"), {{key, number}}).at(key));
+  };
+  EXPECT_EQ(shown("priority", 2000), "Medium");
+  EXPECT_EQ(shown("priority", 2500), "2500");
+  EXPECT_EQ(shown("default_owner", UINT32_MAX), "not set");
+  const auto value = [](const char* name, const char* unit, std::int64_t number) {
+    return property_column("value").text({{"name", name}, {"unit", unit}, {"value", number}});
+  };
+  EXPECT_EQ(value("Priority", "rank", 3000), "3000 (High)");
+  EXPECT_EQ(value("SameSubnetDelay", "ms", 250), "250 ms");
+  EXPECT_EQ(value("SameSubnetThreshold", "heartbeats", 5), "5");
+}
+
 TEST(VmTable, TellsHowFarAMigrationIs) {
   EXPECT_EQ(table_text(vm_columns(), json::array(1, vm(2, "Data Transfer")), {}),
             "NAME  STATE    OWNER NODE  MEMORY   MIGRATION\n"
@@ -25,10 +42,8 @@ TEST(VmTable, TellsHowFarAMigrationIs) {
 }
 
 TEST(VmTable, TellsHowTheNewestEndedIfNotWell) {
-  EXPECT_EQ(vm_phrase(vm(4, "Canceled"), ProblemList()),
-            "web Running on node-1 (Canceled)");
-  EXPECT_EQ(vm_phrase(vm(0, "No Migration"), ProblemList()),
-            "web Running on node-1");
+  EXPECT_EQ(vm_phrase(vm(4, "Canceled"), ProblemList()), "web Running on node-1 (Canceled)");
+  EXPECT_EQ(vm_phrase(vm(0, "No Migration"), ProblemList()), "web Running on node-1");
 }
 
 }  // namespace

@@ -356,11 +356,14 @@ int show_migration(Context& context, const Arguments& arguments) {
   const json::object migration =
       context.client().get(migration_target(arguments.text("VM"))).as_object();
   print_details(context, migration_details(migration), migration);
-  const json::array& rounds = array_in(migration, "rounds_record");
+  json::array rounds = array_in(migration, "rounds_record");
   if (context.json() || rounds.empty()) return 0;
+  // The API counts rounds from 0, and all text counts them from 1.
+  for (json::value& round : rounds)
+    round.as_object()["round"] = number_in(round.as_object(), "number") + 1;
   context.output().line("");
   context.output().table_of(
-      rounds, {"number", "bytes_sent", "duration_ms", "bytes_dirty", "sent_bytes_per_second",
+      rounds, {"round", "bytes_sent", "duration_ms", "bytes_dirty", "sent_bytes_per_second",
                "dirty_bytes_per_second", "throttle_percent", "decision"});
   return 0;
 }

@@ -55,7 +55,12 @@ int list_objects(Context& context, const Arguments& arguments) {
 int show_object(Context& context, const Arguments& arguments) {
   const json::value object =
       context.client().get(objects_path(arguments) + "/" + percent_encoded(arguments.text("NAME")));
-  context.json() ? context.output().data(object) : context.output().fields(object.as_object());
+  if (context.json()) {
+    context.output().data(object);
+  } else {
+    context.output().fields(
+        with_numbers_in_words(model::find_class(arguments.text("CLASS")), object.as_object()));
+  }
   return 0;
 }
 

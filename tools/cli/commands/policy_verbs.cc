@@ -8,6 +8,7 @@
 #include "tools/base/readable.h"
 #include "tools/cli/group_history.h"
 #include "tools/cli/group_needs.h"
+#include "tools/cli/listing.h"
 #include "tools/cli/problem_source.h"
 #include "tools/cli/verb.h"
 
@@ -50,17 +51,17 @@ json::array all_events(Client& client) {
   return all;
 }
 
-// Those that are not as usual, as "PreferredOwners node-2".
-std::vector<std::string> settings_of(const json::value& properties) {
-  std::vector<std::string> settings;
+// Returns the writable properties that differ from their defaults.
+std::vector<json::object> changed_properties(const json::value& properties) {
+  std::vector<json::object> changed;
   for (const json::value& one : properties.as_array()) {
     const json::object& property = one.as_object();
     const std::string value = plain_in(property, "value");
     const bool is_set = value != plain_in(property, "default") && value != "-" && !value.empty();
     if (!is_set || text_in(property, "access") == "read-only") continue;
-    settings.push_back(text_in(property, "name") + " " + value);
+    changed.push_back(property);
   }
-  return settings;
+  return changed;
 }
 
 int explain_group(Context& context, const Arguments& arguments) {
@@ -70,7 +71,7 @@ int explain_group(Context& context, const Arguments& arguments) {
   const json::value found = has_vm ? context.client().get("/v1/vms/" + typed) : group;
   const json::object& vm = found.as_object();
   const std::string name = text_in(vm, "name");
-  const auto settings = settings_of(
+  const auto changed = changed_properties(
       context.client().get("/v1/properties?object=" + percent_encoded("group/" + name)));
   const std::vector<GroupHistoryLine> story = group_history(name, all_events(context.client()));
   const GroupNeeds needs(newest_state(context.directory()), name);
@@ -80,10 +81,13 @@ int explain_group(Context& context, const Arguments& arguments) {
     for (const GroupHistoryLine& line : story) {
       lines.push_back(json::object{{"time", line.time}, {"text", line.text}});
     }
+    json::array settings;
+    for (const json::object& property : changed)
+      settings.emplace_back(text_in(property, "name") + " " + plain_in(property, "value"));
     json::object explanation{{"vm", name},
                              {"state", vm.at("state")},
                              {"owner_node", vm.at("owner_node")},
-                             {"settings", json::value_from(settings)},
+                             {"settings", std::move(settings)},
                              {"story", std::move(lines)}};
     explanation["problems"] = problems.rows();
     needs.add_to(explanation);
@@ -97,12 +101,23 @@ int explain_group(Context& context, const Arguments& arguments) {
   context.output().line(name + " is " + enum_name_in(vm, state) + " on " +
                         plain_in(vm, "owner_node") + ".");
   std::string list;
-  for (const std::string& setting : settings) list += (list.empty() ? "" : ", ") + setting;
-  if (!list.empty()) context.output().line("Settings of its group: " + list + ".");
+  for (const json::object& property : changed) {
+    // Starting a group sets this property, so it only repeats the state.
+    if (property.at("name") == "PersistentState") continue;
+    list += (list.empty() ? "" : ", ") + text_in(property, "name") + " = " +
+            property_column("value").text(property);
+  }
+  if (!list.empty()) context.output().line("Settings that differ from the defaults: " + list + ".");
+  context.output().line("");
   std::vector<Row> rows;
   rows.reserve(story.size());
-  for (const GroupHistoryLine& line : story) rows.push_back({line.time, line.text});
-  context.output().table({"TIME", "WHAT HAPPENED"}, rows);
+  for (const GroupHistoryLine& line : story) {
+    std::string time = line.time;  // 2026-12-22T00:30:09.123Z
+    std::ranges::replace(time, 'T', ' ');
+    std::erase(time, 'Z');
+    rows.push_back({time, line.text});
+  }
+  context.output().table({"TIME (UTC)", "WHAT HAPPENED"}, rows);
   needs.print(context.output());
   return 0;
 }

@@ -1,4 +1,8 @@
 // property get, set and list.
+#include <iostream>
+
+#include <unistd.h>
+
 #include "cluster/base/units.h"
 #include "cluster/property/property_table.h"
 #include "tools/cli/listing.h"
@@ -24,8 +28,10 @@ std::string property_target(const Arguments& arguments) {
 
 void show_property(Context& context, const json::value& property) {
   if (context.json() || !property.is_object()) return context.output().data(property);
-  context.output().table_of({property},
-                            {"name", "value", "type", "minimum", "maximum", "default", "access"});
+  std::cout << table_text({"name", property_column("value"), "type", "minimum", "maximum",
+                           "default", "access"},
+                          json::array(1, property), screen_of(STDOUT_FILENO))
+            << std::flush;
 }
 
 int get(Context& context, const Arguments& arguments) {
@@ -83,7 +89,8 @@ std::vector<Verb> property_verbs() {
       {"property set", "Set a property", of_set, "  failsim property set web MigrationState 0\n",
        set},
       list_verb("property list", "List the properties of an object",
-                {.columns = {"name", "value", "default", "access", "type", "minimum", "maximum"},
+                {.columns = {"name", property_column("value"), "default", "access", "type",
+                             "minimum", "maximum"},
                  .if_none = "The object has no properties."},
                 properties_of_object,
                 "  failsim property list cluster\n  failsim property list cluster '*Subnet*'\n",
