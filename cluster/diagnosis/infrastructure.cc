@@ -96,10 +96,16 @@ void Examination::check_absent_node(const pb::Node& node) {
   } else if (!node.fenced()) {
     report(ReasonId::kNodeDown, "The cluster has lost contact with it.");
   } else {
-    report(ReasonId::kNodeDown, node.computer_fate() == pb::FATE_ENDED
-                                    ? "Its computer stopped, and it has not rejoined the cluster."
-                                    : "Its Cluster service stopped, and it has not rejoined the "
-                                      "cluster.");
+    const std::string part =
+        node.computer_fate() == pb::FATE_ENDED ? "computer" : "Cluster service";
+    // Only an orderly stop or restart pauses a node until its next start.
+    const bool is_drained = drain_status(node) == DrainStatus::kCompleted;
+    report(ReasonId::kNodeDown, is_drained && node.paused_until_start()
+                                    ? "It was drained for a planned stop or restart of its " +
+                                          part + ", and has not rejoined the cluster yet."
+                                    : "Its " + part + " stopped" +
+                                          (is_drained ? " after a drain" : "") +
+                                          ", and it has not rejoined the cluster.");
   }
 }
 

@@ -100,10 +100,16 @@ void Inquiry::follow_job(TaskId id, Job& job) {
               {history_.setting("MaximumParallelMigrations", time)}});
     } else if (is(*event, "migrated")) {
       Remark moved{"@ [was|were] live-migrated to #.", vm, {}, name_of(job.link.second)};
+      const Record* arrival = event;
       if (job.move != nullptr && job.move->context().trigger() == pb::TRIGGER_DRAIN) {
         moved.settings = {history_.setting("MaximumParallelMigrations", time)};
+        // The drain completes when the last VM has a new owner, which is before its job reports.
+        for (const Record* earlier : between(job.vm->events, first.wall_time_ns(), time)) {
+          if (is(*earlier, "owner") && reason_code(*earlier) == Why::LIVE_MIGRATION)
+            arrival = earlier;
+        }
       }
-      remark(*job.origin, *event, moved);
+      remark(*job.origin, *arrival, moved);
     } else if (is(*event, "not-converging")) {
       const Verdict slow = blame_.for_transfer(job.link, *job.vm, true, first.wall_time_ns(), time);
       for (const Suspect* suspect : slow.causes.empty() ? slow.candidates : slow.causes)

@@ -30,6 +30,23 @@ bool is_zero(const Setting& setting) {
   return setting.value.empty() || setting.value.starts_with("0 ");
 }
 
+// Only a running VM has outages. A VM that was paused or still starting is restarted after the loss
+// of its node all the same, and this step is then the only mention of it.
+const char* takeover_without_outage(const Role& vm, const Record& takeover) {
+  std::string before;
+  bool is_restarted = false;
+  for (const Record* event : between(vm.events, 0, takeover.wall_time_ns())) {
+    if (!is(*event, "vm-state")) continue;
+    if (event->wall_time_ns() < takeover.wall_time_ns()) before = field(*event, "to");
+    is_restarted = event->number() > takeover.number() && field(*event, "to") == "TurningOn";
+  }
+  if (is_restarted && before == "Paused")
+    return "@ had been paused, and [was|were] restarted on #. That is not counted as an outage.";
+  if (before == "TurningOn" || before == "Restoring")
+    return "@ [was|were] still starting, and failed over to #. That is not counted as an outage.";
+  return is_restarted ? "@ [was|were] restarted on #." : "@ [was|were] assigned to #.";
+}
+
 }  // namespace
 
 Setting Inquiry::setting_of(const Role& role, ObjectKind kind, std::string_view property,
@@ -124,8 +141,14 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
         !between(cold_starts_, time - delay - kSecond, time - delay + kSecond).empty()) {
       step.settings = {history_.setting("ClusterGroupWaitDelay", time)};
     }
-    if (role.is_vm && (outage_at(&role, time) == nullptr || (stays && draft.is_planned)))
+    const Draft* outage = outage_at(&role, time);
+    if (role.is_vm && outage == nullptr) {
+      step.pattern = takeover_without_outage(role, event);
+    } else if (role.is_vm && stays && draft.is_planned) {
       step.pattern = "@ [was|were] assigned to #.";
+    } else if (role.is_vm && !stays && outage != &draft) {
+      step.pattern = "@ [was|were] already down, and failed over to #.";
+    }
   } else if (role.is_vm && reason == Why::MAY_RUN_AGAIN) {
     // The VM has waited for one of these, unless it has waited for memory or for an operator.
     const auto earlier = between(role.events, 0, time - 1);

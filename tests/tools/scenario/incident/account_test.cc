@@ -325,6 +325,28 @@ TEST(Account, AnEvictionThatTurnsVmsOffIsNotToldAsADrain) {
                     Not(has("drain")), Not(has("No outage was traced"))));
 }
 
+TEST(Account, NamesTheRestartOfAVmThatWasNotRunning) {
+  const auto killed_after = [](std::vector<std::string> steps) {
+    steps.insert(steps.end(), {"pause: 1s", "fault: kill HV02", "pause: 1min"});
+    return text_of(after(steps));
+  };
+  EXPECT_THAT(killed_after({"do: vm pause web"}), has("web had been paused, and was restarted on"));
+  EXPECT_THAT(killed_after({"do: vm turn-off web", "pause: 1s",
+                            "do: property set vm/web BootTime 20000", "do: vm start web"}),
+              has("web was still starting, and failed over to"));
+  EXPECT_THAT(text_of(after({"do: property set vm/web BootTime 20000", "fault: kill HV02 for=1s",
+                             "pause: 8s", "fault: kill owner(web)", "pause: 1min"})),
+              has("web was already down, and failed over to"));
+}
+
+TEST(Account, TellsAPlannedStopFromAFailure) {
+  const std::string text = text_of(after({"do: node stop HV02", "pause: 10s"}));
+  EXPECT_THAT(text, has("HV02 is Down. It was drained for a planned stop or restart"));
+  EXPECT_LT(text.find("web was live-migrated"), text.find("The drain of HV02 completed")) << text;
+  EXPECT_THAT(text_of(after({"fault: kill HV02", "pause: 10s"})),
+              has("HV02 is Down. Its computer stopped, and it has not rejoined"));
+}
+
 TEST(MigrationAccount, NamesWhatEndedTheJob) {
   const auto ended_by = [](const std::string& step) {
     return migration_of(
