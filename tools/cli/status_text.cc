@@ -18,8 +18,6 @@ constexpr std::size_t kFewNodes = 8;
 constexpr std::size_t kFewVms = 12;
 constexpr std::size_t kFaultsNamed = 3;
 
-using RowText = std::function<std::string(const json::object&)>;
-
 // Returns the kind of each active fault.
 std::vector<std::string> active_fault_kinds(const json::object& status) {
   std::map<std::uint64_t, std::string>
@@ -38,35 +36,21 @@ std::string active_faults_line(const std::vector<std::string>& kinds) {
          " active: " + first_names(kinds, kFaultsNamed) + ". See: failsim fault list";
 }
 
-// Returns "300 VMs: 281 Running, 19 TurnedOff".
-std::string state_counts(const std::string& noun, const json::array& rows,
-                         const RowText& state_of) {
-  std::map<std::string, std::size_t> by_state;
-  for (const json::value& row : rows) ++by_state[state_of(row.as_object())];
-  std::string counts;
-  for (const auto& [state, count] : by_state) {
-    counts += (counts.empty() ? "" : ", ") + std::to_string(count) + " " + state;
-  }
-  return counted(rows.size(), noun) + ": " + counts;
-}
-
 // An object with problems is counted under the label of the worst one.
-std::string label_or(std::string state, const ProblemList& problems, const std::string& kind,
-                     const json::object& row) {
-  const ProblemList own = problems.of(kind, {plain(row.at("name"))});
-  return own.rows().empty() ? std::move(state) : plain(own.rows().front().at("label"));
-}
-
 std::string node_counts(const json::array& nodes, const ProblemList& problems) {
-  return state_counts("node", nodes, [&problems](const json::object& node) {
-    return label_or(displayed_node_state(node), problems, "node", node);
-  });
+  std::vector<std::string> states;
+  for (const json::value& node : nodes) {
+    states.push_back(
+        problems.label_or(displayed_node_state(node.as_object()), "node", plain(node.at("name"))));
+  }
+  return state_counts("node", states);
 }
 
 std::string vm_counts(const json::array& vms, const ProblemList& problems) {
-  return state_counts("VM", vms, [&problems](const json::object& vm) {
-    return label_or(plain_in(vm, "state"), problems, "vm", vm);
-  });
+  std::vector<std::string> states;
+  for (const json::value& vm : vms)
+    states.push_back(problems.label_or(plain(vm.at("state")), "vm", plain(vm.at("name"))));
+  return state_counts("VM", states);
 }
 
 // Returns a table of the first rows for which `needs_attention` is true, or "" if there are none.

@@ -142,8 +142,114 @@ TEST(Top, ADeadNodeIsOnTheSmallestScreenHoweverManyVmsHaveProblems) {
   const std::vector<std::string> head =
       watch::top_head({{"cluster", nullptr}, {"problems", problems}}, 2);
   ASSERT_EQ(head.size(), 2U);
-  EXPECT_TRUE(head[0].ends_with("501 problems")) << head[0];
+  EXPECT_TRUE(head[0].ends_with("501 problems.")) << head[0];
   EXPECT_TRUE(head[1].starts_with("! Node CORP-HV-10 is Down.")) << head[1];
+}
+
+// Returns what GET /v1/stream would return for the cluster with this status.
+json::object snapshot_of(json::object status) {
+  json::object snapshot{{"migrations", json::object()}};
+  for (const char* table : {"nodes", "vms", "problems"}) {
+    json::object rows;
+    for (json::value& row : status.at(table).as_array()) {
+      row.as_object()["memory_bytes"] = row.as_object()["memory_in_use_bytes"] = 0;
+      rows[row.at(table == std::string("problems") ? "id" : "name").as_string()] = row;
+    }
+    snapshot[table] = std::move(rows);
+  }
+  const std::size_t votes = status.at("nodes").as_array().size();
+  snapshot["cluster"] = {{"name", "lab"},
+                         {"leader", status.at("leader")},
+                         {"stage", nullptr},
+                         {"quorum",
+                          {{"quorum", status.at("quorum")},
+                           {"votes", votes},
+                           {"votes_present", 1},
+                           {"seen_by", "CORP-HV-11"},
+                           {"nodes", status.at("nodes")}}}};
+  return snapshot;
+}
+
+json::object with_last_node_down(int node_count, int vm_count) {
+  json::object status = healthy_status(node_count, vm_count);
+  json::object& node = status["nodes"].as_array().back().as_object();
+  node["state"] = enumeration(1, "Down");
+  add_problem(status, {diagnosis::ReasonId::kNodeDown, plain(node["name"]), "It is off."});
+  add_problem(status, {diagnosis::ReasonId::kVmStranded, "CORP-PRD-APP-199", "No node."});
+  return snapshot_of(status);
+}
+
+watch::Frame frame_of(const json::object& snapshot, std::size_t chosen, std::size_t height = 24) {
+  return watch::top_frame(snapshot, {watch::top_rows(snapshot), chosen, {"event"}, {"", "keys"}},
+                          79, height);
+}
+
+TEST(Top, ShowsEveryNodeAndPutsProblemsFirst) {
+  for (const int nodes : {3, 8, 20, 64}) {
+    const std::vector<std::string> lines = frame_of(with_last_node_down(nodes, 200), 0).lines;
+    ASSERT_EQ(lines.size(), 24U);
+    EXPECT_EQ(lines[3],
+              std::to_string(nodes) + " nodes: 1 Down, " + std::to_string(nodes - 1) + " Up");
+    EXPECT_TRUE(lines[4].starts_with("! CORP-HV-" + std::to_string(9 + nodes) + "  Down"))
+        << lines[4];
+    std::string listed;
+    std::size_t at = 4;
+    while (!lines.at(at).starts_with("200 VMs: 199 Running, 1 stranded")) listed += lines[at++];
+    for (int i = 0; i < nodes; ++i)
+      EXPECT_NE(listed.find("CORP-HV-" + std::to_string(10 + i)), std::string::npos) << i;
+    EXPECT_TRUE(lines[at + 1].starts_with("! CORP-PRD-APP-199  Running, stranded"))
+        << lines[at + 1];
+  }
+}
+
+TEST(Top, TheSelectedRowIsVisibleOnEveryScreen) {
+  const json::object snapshot = with_last_node_down(64, 100);
+  const std::vector<watch::TopRow> rows = watch::top_rows(snapshot);
+  for (const std::size_t height : {10U, 13U, 24U, 90U}) {
+    for (std::size_t chosen = 0; chosen < rows.size(); chosen += 3) {
+      const watch::Frame frame = frame_of(snapshot, chosen, height);
+      ASSERT_EQ(frame.lines.size(), height);
+      const std::string marked =
+          frame.lines.at(frame.marked_line).substr(frame.marked_from, frame.marked_bytes);
+      ASSERT_NE(marked.find(rows[chosen].name), std::string::npos) << height << ": " << marked;
+    }
+  }
+}
+
+TEST(Top, ALongCellDoesNotTakeTheLineOfTheNextRow) {
+  const std::string sentence = "migrating to a node with a long name, 99 %, Data Transfer";
+  const watch::TopView view{{{true, "a", {"a", "Running, failing over", "CORP-HV-10", sentence}},
+                             {true, "b", {"b", "Running", "CORP-HV-10", "1 GiB"}}},
+                            1};
+  const watch::Frame frame = watch::top_frame(snapshot_of(healthy_status(1, 0)), view, 79, 24);
+  EXPECT_TRUE(frame.lines.at(frame.marked_line).starts_with("  b  Running"));
+}
+
+TEST(Top, FiltersByNameStateAndNode) {
+  const json::object snapshot = with_last_node_down(8, 200);
+  const auto count = [&](const char* filter) { return watch::top_rows(snapshot, filter).size(); };
+  EXPECT_EQ(count(""), 208U);
+  EXPECT_EQ(count("corp-hv-11"), 26U);
+  EXPECT_EQ(count("app-19"), 10U);
+  EXPECT_EQ(count(" app-19  STRANDED"), 1U);
+  EXPECT_EQ(count("down"), 1U);
+  EXPECT_EQ(count("nothing"), 0U);
+  EXPECT_EQ(watch::top_frame(snapshot, {}, 79, 24).lines[4], "0 VMs");
+}
+
+TEST(Top, SaysThatStatesAreOldWithoutQuorum) {
+  json::object status = healthy_status(3, 1);
+  status["quorum"] = false;
+  const std::vector<std::string> lines = frame_of(snapshot_of(status), 0).lines;
+  EXPECT_EQ(lines[0], "Cluster lab has NO QUORUM: CORP-HV-11 reaches 1 of 3 votes.");
+  EXPECT_EQ(lines[5], "Last known: 1 VM: 1 Running");
+}
+
+TEST(Top, EscapeSequencesNeverBecomeCommands) {
+  using watch::Terminal;
+  EXPECT_EQ(
+      watch::keys_in("a\x1b[A\x1bOB\x1b[6~\x1b[1;5k\x1b"),
+      (std::string{'a', Terminal::kUp, Terminal::kDown, Terminal::kPageDown, Terminal::kEscape}));
 }
 
 }  // namespace

@@ -40,15 +40,23 @@ std::size_t Terminal::height() {
   return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_row > 0 ? size.ws_row : 24;
 }
 
-void Terminal::draw(const std::vector<std::string>& lines, std::size_t marked) {
+std::size_t Terminal::width() {
   const std::size_t columns = cli::screen_of(STDOUT_FILENO).columns;
-  std::string frame = "\x1b[H";
-  for (std::size_t i = 0; i < std::min(lines.size(), height()); ++i) {
-    if (i > 0) frame += '\n';
-    if (i == marked) frame += "\x1b[7m";
-    frame += cut_to_columns(as_one_line(lines[i]), columns > 1 ? columns - 1 : 79) + "\x1b[m\x1b[K";
+  return columns > 1 ? columns - 1 : 79;
+}
+
+void Terminal::draw(const Frame& frame) {
+  std::string text = "\x1b[H";
+  for (std::size_t i = 0; i < std::min(frame.lines.size(), height()); ++i) {
+    if (i > 0) text += '\n';
+    std::string line = cut_to_columns(as_one_line(frame.lines[i]), width());
+    if (i == frame.marked_line && frame.marked_from < line.size()) {
+      const std::size_t length = std::min(frame.marked_bytes, line.size() - frame.marked_from);
+      line.insert(frame.marked_from + length, "\x1b[m").insert(frame.marked_from, "\x1b[7m");
+    }
+    text += line + "\x1b[K";
   }
-  std::cout << frame << "\x1b[J" << std::flush;
+  std::cout << text << "\x1b[J" << std::flush;
 }
 
 std::string Terminal::keys(std::chrono::milliseconds wait) {
@@ -59,13 +67,25 @@ std::string Terminal::keys(std::chrono::milliseconds wait) {
   char bytes[256];
   const ssize_t count = ::read(STDIN_FILENO, bytes, sizeof bytes);
   if (count <= 0) return {kQuit};
+  return keys_in({bytes, static_cast<std::size_t>(count)});
+}
+
+std::string keys_in(std::string_view bytes) {
   std::string keys;
-  for (ssize_t i = 0; i < count; ++i) {
-    if (bytes[i] != '\x1b') {
-      keys += bytes[i];
-    } else if (i += 2; i < count && (bytes[i] == 'A' || bytes[i] == 'B')) {
-      keys += bytes[i] == 'A' ? kUp : kDown;
+  while (!bytes.empty()) {
+    if (!bytes.starts_with("\x1b[") && !bytes.starts_with("\x1bO")) {
+      keys += bytes.front();
+      bytes.remove_prefix(1);
+      continue;
     }
+    const std::size_t last = bytes.find_first_not_of("0123456789;", 2);
+    if (last == std::string_view::npos) break;
+    const std::string_view code = bytes.substr(2, last - 1);
+    if (code == "A" || code == "D") keys += Terminal::kUp;
+    if (code == "B" || code == "C") keys += Terminal::kDown;
+    if (code == "5~") keys += Terminal::kPageUp;
+    if (code == "6~") keys += Terminal::kPageDown;
+    bytes.remove_prefix(last + 1);
   }
   return keys;
 }

@@ -1,5 +1,8 @@
 #include "tools/analysis/watch/top.h"
 
+#include <algorithm>
+#include <set>
+
 #include <unistd.h>
 
 #include "cluster/base/unicode.h"
@@ -17,6 +20,7 @@ using namespace cli;
 constexpr std::chrono::milliseconds kDrawEvery{250};
 constexpr std::chrono::milliseconds kAskLimit{700};
 constexpr std::uint64_t kEventsShown = 6;
+constexpr std::size_t kRowsPerPageKey = 10;
 
 bool has_quorum(const json::object& snapshot) {
   return flag_in(object_in(object_in(snapshot, "cluster"), "quorum"), "quorum");
@@ -36,9 +40,10 @@ json::object whole_snapshot(Client& client) {
 
 class Top {
  public:
-  Top(Client& client, json::object snapshot)
+  Top(Client& client, json::object snapshot, std::string filter)
       : client_(client),
         snapshot_(std::move(snapshot)),
+        filter_(std::move(filter)),
         commands_(client.directory(),
                   [this](Duration, auto call) { later_.push_back(std::move(call)); }) {}
 
@@ -48,8 +53,8 @@ class Top {
       look();
       draw();
       for (const char key : Terminal::keys(kDrawEvery)) {
-        if (key == Terminal::kQuit) return;
-        press(key);
+        if (key == Terminal::kQuit || (key == 'q' && !is_typing_)) return;
+        is_typing_ ? type(key) : press(key);
       }
       for (const auto& call : std::exchange(later_, {})) call();
     }
@@ -70,9 +75,13 @@ class Top {
     } else {
       ++turn_;
     }
-    // The mark stays on a VM that moves.
+    update_rows();
+  }
+
+  // The selection stays on its node or VM when the order changes.
+  void update_rows() {
     const TopRow chosen = rows_.empty() ? TopRow() : rows_[chosen_];
-    rows_ = top_rows(snapshot_);
+    rows_ = top_rows(snapshot_, filter_);
     chosen_ = 0;
     for (std::size_t i = 0; i < rows_.size(); ++i) {
       if (rows_[i].name == chosen.name && rows_[i].is_vm == chosen.is_vm) chosen_ = i;
@@ -94,27 +103,54 @@ class Top {
   }
 
   void draw() const {
-    const std::size_t height = std::max<std::size_t>(Terminal::height(), 8);
-    std::vector<std::string> lines = top_head(snapshot_, height / 3);
-    if (is_lost_) lines[0] = "No node is reachable. This is the last known state.";
-    lines.emplace_back();
-    std::vector<std::string> foot = {""};
-    if (height >= 20) foot.insert(foot.end(), events_.begin(), events_.end());
-    foot.insert(foot.end(), {command_, outcome_, rows_.empty() ? "" : keys_for(rows_[chosen_])});
-    const std::size_t room = height - lines.size() - foot.size();
-    const std::size_t first = chosen_ / room * room;
-    const std::size_t marked = lines.size() + chosen_ - first;
-    for (std::size_t i = first; i < first + room; ++i) {
-      lines.push_back(i < rows_.size() ? rows_[i].text : "");
+    TopView view{rows_, chosen_, events_};
+    if (!command_.empty()) view.foot = {command_, outcome_};
+    if (is_typing_) {
+      view.foot = {"Filter: " + filter_ + "_", "Enter keeps the filter, and Escape clears it."};
+    } else {
+      if (!filter_.empty()) {
+        view.foot.push_back("Filter: " + filter_ + "  (Escape clears it)");
+      } else if (command_.empty()) {
+        view.foot.emplace_back("The arrow keys select a row. Tab switches between nodes and VMs.");
+      }
+      view.foot.push_back(rows_.empty() ? "/ filter  q quit" : keys_for(rows_[chosen_]));
     }
-    lines.insert(lines.end(), foot.begin(), foot.end());
-    Terminal::draw(lines, marked);
+    Frame frame = top_frame(snapshot_, view, Terminal::width(), Terminal::height());
+    if (is_lost_) frame.lines[0] = "No node is reachable. This is the last known state.";
+    Terminal::draw(frame);
+  }
+
+  void type(char key) {
+    if (key == '\x7f' || key == '\b') {
+      if (!filter_.empty()) filter_.resize(cut_to_bytes(filter_, filter_.size() - 1).size());
+    } else if (static_cast<unsigned char>(key) >= ' ') {
+      filter_ += key;
+    } else {
+      is_typing_ = false;
+      return press(key);
+    }
+    update_rows();
+  }
+
+  void move_selection(char key) {
+    if (key == Terminal::kUp || key == Terminal::kPageUp)
+      chosen_ -= std::min(chosen_, key == Terminal::kUp ? 1 : kRowsPerPageKey);
+    if (key == Terminal::kDown || key == Terminal::kPageDown)
+      chosen_ =
+          std::min(rows_.size() - 1, chosen_ + (key == Terminal::kDown ? 1 : kRowsPerPageKey));
+    if (key != '\t') return;
+    const auto other = std::ranges::find(rows_, !rows_[chosen_].is_vm, &TopRow::is_vm);
+    if (other != rows_.end()) chosen_ = static_cast<std::size_t>(other - rows_.begin());
   }
 
   void press(char key) {
+    if (key == '/') is_typing_ = true;
+    if (key == Terminal::kEscape) {
+      filter_.clear();
+      update_rows();
+    }
     if (rows_.empty()) return;
-    if (key == Terminal::kUp && chosen_ > 0) --chosen_;
-    if (key == Terminal::kDown && chosen_ + 1 < rows_.size()) ++chosen_;
+    move_selection(key);
     const node::Words words = command_for(rows_[chosen_], key);
     if (words.empty()) return;
     command_ = "$ failsim";
@@ -128,6 +164,8 @@ class Top {
 
   Client& client_;
   json::object snapshot_;
+  std::string filter_;
+  bool is_typing_ = false;  // Keys edit the filter.
   CommandRunner commands_;
   std::vector<std::function<void()>> later_;  // with the next picture
   std::size_t turn_ = 0;
@@ -138,19 +176,35 @@ class Top {
   std::vector<std::string> events_;
   std::uint64_t last_event_ = 0;
   std::string command_;
-  std::string outcome_ = "Choose a node or a VM with the arrow keys.";
+  std::string outcome_;
 };
+
+// Removes the nodes and VMs that are not among `rows` from the snapshot.
+json::object with_only(json::object snapshot, const std::vector<TopRow>& rows) {
+  std::set<std::pair<bool, std::string>> shown;
+  for (const TopRow& row : rows) shown.emplace(row.is_vm, row.name);
+  for (const bool is_vm : {false, true}) {
+    json::value& table = snapshot.at(is_vm ? "vms" : "nodes");
+    json::object kept;
+    for (const auto& row : table.as_object()) {
+      if (shown.contains({is_vm, plain(row.value().at("name"))})) kept.insert(row);
+    }
+    table = std::move(kept);
+  }
+  return snapshot;
+}
 
 }  // namespace
 
-void top(Client& client, Output& output) {
+void top(Client& client, Output& output, const std::string& filter) {
   const json::object snapshot = whole_snapshot(client);
-  if (output.json()) return output.data(snapshot);
+  if (output.json())
+    return output.data(filter.empty() ? snapshot : with_only(snapshot, top_rows(snapshot, filter)));
   if (::isatty(STDIN_FILENO) != 0 && ::isatty(STDOUT_FILENO) != 0) {
-    return Top(client, snapshot).run();
+    return Top(client, snapshot, filter).run();
   }
-  for (const std::string& line : top_head(snapshot)) output.line(as_one_line(line));
-  for (const TopRow& row : top_rows(snapshot)) output.line(as_one_line(row.text));
+  for (const std::string& line : top_listing(snapshot, top_rows(snapshot, filter)))
+    output.line(as_one_line(line));
 }
 
 }  // namespace failsim::watch

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "cluster/diagnosis/reasons.h"
 #include "tools/base/readable.h"
 
@@ -81,6 +82,15 @@ std::string ProblemList::with_labels(std::string state, const std::string& kind,
   return state;
 }
 
+std::string ProblemList::label_or(std::string state, const std::string& kind,
+                                  const std::string& name) const {
+  return has(kind, name) ? problem_field(rows_[rank_of(kind, name)], "label") : std::move(state);
+}
+
+std::size_t ProblemList::rank_of(const std::string& kind, const std::string& name) const {
+  return has(kind, name) ? positions_.at({kind, name}).front() : SIZE_MAX;
+}
+
 std::vector<std::string> ProblemList::lines(std::size_t lines_per_reason) const {
   std::vector<std::string> lines;
   for (const json::value* row = rows_.begin(); row != rows_.end();) {
@@ -99,6 +109,16 @@ std::vector<std::string> ProblemList::lines(std::size_t lines_per_reason) const 
     for (const AlikeProblems& set : sets) lines.push_back(as_one_line(folded_problem_line(set)));
   }
   return lines;
+}
+
+std::string state_counts(const std::string& noun, const std::vector<std::string>& states) {
+  std::map<std::string, std::size_t> by_state;
+  for (const std::string& state : states) ++by_state[state];
+  std::string counts;
+  for (const auto& [state, count] : by_state) {
+    counts += (counts.empty() ? ": " : ", ") + std::to_string(count) + " " + state;
+  }
+  return counted(states.size(), noun) + counts;
 }
 
 }  // namespace failsim::cli

@@ -23,6 +23,10 @@ class ProblemList {
   // Turns "Running" into "Running, hung". A label that `state` already contains is left out.
   std::string with_labels(std::string state, const std::string& kind,
                           const std::string& name) const;
+  // Returns the label of the object's worst problem, or `state` if it has none.
+  std::string label_or(std::string state, const std::string& kind, const std::string& name) const;
+  // Returns the position in rows() of the object's worst problem, or SIZE_MAX if it has none.
+  std::size_t rank_of(const std::string& kind, const std::string& name) const;
 
   // Returns one line for all problems with the same reason and cause. If a reason would get more
   // than `lines_per_reason`, its last line takes the rest.
@@ -32,5 +36,8 @@ class ProblemList {
   json::array rows_;
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> positions_;
 };
+
+// Returns "300 VMs: 281 Running, 19 stranded" for the noun "VM" and the state of each object.
+std::string state_counts(const std::string& noun, const std::vector<std::string>& states);
 
 }  // namespace failsim::cli

@@ -50,8 +50,8 @@ int open_page(Context& context, const Arguments& arguments) {
   return 0;
 }
 
-int show_top(Context& context, const Arguments&) {
-  watch::top(context.client(), context.output());
+int show_top(Context& context, const Arguments& arguments) {
+  watch::top(context.client(), context.output(), arguments.text("--filter"));
   return 0;
 }
 
@@ -92,8 +92,10 @@ std::vector<Verb> watch_verbs() {
           {"top",
            "Watch the cluster, migrate VMs and inject faults in an interactive terminal view. "
            "Without a terminal, the command prints the status once",
-           {},
-           "  failsim top\n",
+           {option("--filter", "WORDS",
+                   "Show only the nodes and VMs whose name, state or node contains each of these "
+                   "words. In a terminal, the key `/` edits the filter")},
+           "  failsim top\n  failsim top --filter node-2\n  failsim top --filter 'sql running'\n",
            show_top}};
 }
 
