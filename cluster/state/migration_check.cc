@@ -97,11 +97,17 @@ void Check::vm_state() {
   if (state == VmState::kRunning && !vm_.has_operation()) return;
   if (is_starting(vm_) && version_ >= ApplyVersion::kMemoryAndNames)
     return;  // it waits until the VM runs
+  std::string next = "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.";
+  if (is_off(vm_) && migrates_like_windows(state_)) {
+    next = "Start it first, or move it with a quick migration: --type quick.";
+  } else if (vm_.has_operation()) {
+    next = "Try again when its current operation has ended: 'failsim task list'.";
+  } else if (state == VmState::kPaused) {
+    next = "Resume it first: 'failsim vm resume " + quoted_name(vm_.name()) + "'.";
+  }
   fail("VM state", CheckReturn::kInvalidState, Code::kInvalidState,
        vm() + " is " + std::string(name(state)) + " and only a Running VM can be migrated live.",
-       is_off(vm_) && migrates_like_windows(state_)
-           ? "Start it first, or move it with a quick migration: --type quick."
-           : "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.");
+       next);
 }
 
 void Check::place() {

@@ -75,10 +75,14 @@ ClusterDirectory Context::directory() const {
              "Choose one with --cluster or --dir.");
 }
 
-ClusterDirectory Context::directory_or_last_stopped() {
+std::optional<ClusterDirectory> Context::last_stopped() const {
   const bool has_choice = !options_.directory.empty() || !options_.cluster.empty() ||
                           !Registry(state_directory()).running().empty();
-  const auto stopped = has_choice ? std::nullopt : last_stopped_cluster();
+  return has_choice ? std::nullopt : last_stopped_cluster();
+}
+
+ClusterDirectory Context::directory_or_last_stopped() {
+  const auto stopped = last_stopped();
   if (!stopped) return directory();
   output_.message("No cluster is running. This is the one in " + stopped->path().string() + ".");
   return *stopped;

@@ -38,6 +38,8 @@ class Context {
   // Returns the default names if there is no cluster, so that bad arguments are reported first.
   ClusterNames names() const;
   Client& client();
+  // Returns the cluster that stopped last, unless a cluster is running or the options choose one.
+  std::optional<ClusterDirectory> last_stopped() const;
 
   // Prints a warning before a dangerous step. If a user is at the terminal and has not given --yes,
   // it asks whether to continue, and throws a Failure unless the answer is yes.

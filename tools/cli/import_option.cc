@@ -64,7 +64,7 @@ void show_imported(Context& context, const whatif::ClusterFile& file,
 Argument column_option() {
   return repeated_option("--column", "FIELD=COLUMN",
                          "Read a field from this column of the CSV files, as in `host=Server`; may "
-                         "be repeated (see docs/how-to/whatif.md)");
+                         "be repeated (see docs/reference/cluster-file.md)");
 }
 
 void refuse_column_option(const Arguments& arguments) {

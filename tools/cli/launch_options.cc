@@ -238,7 +238,7 @@ std::vector<Argument> up_arguments() {
       repeated_option(
           "--import", "FILE",
           "Create the cluster from a cluster file, such as one written by `failsim export`, or "
-          "from CSV files; repeat the option for each (see docs/how-to/whatif.md)"),
+          "from CSV files; repeat the option for each (see docs/reference/cluster-file.md)"),
       column_option(),
       option(
           "--on", "BACKEND",

@@ -1,4 +1,3 @@
-#include "cluster/request/words.h"
 #include "tools/cli/scenario_runs.h"
 
 #include <chrono>
@@ -10,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster/base/units.h"
+#include "cluster/request/words.h"
 #include "tools/backend/tie.h"
 #include "tools/check/wording.h"
 #include "tools/cli/run_result.h"
@@ -58,9 +58,12 @@ std::string replay_line(const Scenario& run, const Arguments& arguments) {
 std::optional<std::string> look_at_events(const Scenario& run, const Arguments& arguments,
                                           Outcome& outcome, std::optional<Error>& error) {
   if (arguments.flag("--rewrite")) {
+    const fs::path path = fs::path(run.file).replace_filename(scenario::kEventsFile);
+    const bool is_new = !fs::exists(path);
     const auto written = scenario::rewrite_events(run.file, outcome);
     if (!written) error = written.error();
-    return std::nullopt;
+    if (!written || !is_new) return std::nullopt;
+    return path.string() + " is written. Later runs must have the same events.";
   }
   const std::optional<std::string> note = scenario::check_events(run.file, outcome);
   if (!note || !arguments.flag("--require-events")) return note;
@@ -82,9 +85,9 @@ json::object run_virtual(const Scenario& run, const Arguments& arguments) {
                                        scenario::VirtualRunOptions recorded;
                                        recorded.sink = &sink;
                                        incident::Evidence evidence;
-recorded.evidence = &evidence;
-scenario::run_virtual(run, recorded);
-return evidence;
+                                       recorded.evidence = &evidence;
+                                       scenario::run_virtual(run, recorded);
+                                       return evidence;
                                      });
     if (failed) error = failed;
   }
@@ -123,7 +126,7 @@ json::object run_in_directory(const Scenario& run, const Arguments& arguments) {
                                (arguments.flag("--netns") ? " --netns" : "");
     add_error(result, write_report(run, outcome, "processes", replay, runs, [&](auto& sink) {
                 judge_process_run(directory, story, &sink);
-return story.evidence;
+                return story.evidence;
               }));
   }
   if (const std::vector<std::string>& keys = run.simulation_keys; !keys.empty()) {

@@ -136,6 +136,11 @@ int up(Context& context, const Arguments& arguments) {
 }
 
 int down(Context& context, const Arguments& arguments) {
+  if (const auto stopped = context.last_stopped(); stopped && arguments.flag("--purge")) {
+    fail(Code::kConnectionRefused, "No cluster is running.",
+         "To delete the one that stopped last: failsim down --purge --dir " +
+             shell_word(stopped->path().string()));
+  }
   const ClusterDirectory directory = context.directory();
   const ClusterDescription description = context.description();
   if (arguments.flag("--offline") && directory.processes())

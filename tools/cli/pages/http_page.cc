@@ -246,9 +246,9 @@ std::string operations_text() {
   std::string text =
       "\n"
       "## Operations\n\n"
-      "The following table lists the operation names in the OpenAPI document. The fault kind "
-      "`answer` uses these operation names to [make a node return a scripted "
-      "response](faults.md#scripted-answers).\n\n"
+      "The fault kind `answer` can [make a node return a scripted "
+      "response](faults.md#scripted-answers) to the operations in this table. The OpenAPI document "
+      "uses the same names, and also lists the other operations, such as those for faults.\n\n"
       "| operation | request |\n"
       "|---|---|\n";
   for (const node::HttpRoute& route : node::scriptable_routes()) {
