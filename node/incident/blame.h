@@ -29,8 +29,9 @@ class Blame {
   const std::vector<Suspect>& suspects() const { return suspects_; }
   // Returns the suspects that had an effect in this interval, the earliest first.
   Suspects active(std::int64_t from, std::int64_t to) const;
-  // Returns the time that is `span` earlier, not counting `time advance`.
+  // These return the time that is `span` earlier or later, not counting `time advance`.
   std::int64_t before(std::int64_t time, Duration span) const;
+  std::int64_t after(std::int64_t time, Duration span) const { return before(time, -span); }
 
   Verdict for_exit(NodeId node, std::int64_t from, std::int64_t to) const;
   Verdict for_silence(NodeId node, std::int64_t from, std::int64_t to) const;

@@ -228,7 +228,8 @@ void Inquiry::add_suspect_steps(const Suspect& suspect) {
     // Any event proves that the cluster had quorum.
     const auto later = between(history_.events(), noticed, kNever);
     if (later.empty() ||
-        blame_.for_lost_quorum(later.front()->wall_time_ns() + detection).causes != quorum.causes) {
+        blame_.for_lost_quorum(blame_.after(later.front()->wall_time_ns(), detection)).causes !=
+            quorum.causes) {
       Draft& draft = draft_for(quorum, "", start);
       draft.has_failure = true;
       remark(

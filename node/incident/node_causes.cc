@@ -245,7 +245,8 @@ Draft& Inquiry::drain_of(const Record& event) {
   const bool is_of_its_own = is(event, "node-paused") && !event.context().request_id().empty() &&
                              !event.context().is_for_shutdown();
   const std::int64_t end = std::min(history_.next_drain_end(node, time), now_);
-  const Verdict stop = is_of_its_own ? Verdict() : blame_.for_exit(node, time, end + kSecond);
+  const Verdict stop =
+      is_of_its_own ? Verdict() : blame_.for_exit(node, time, blame_.after(end, kSecond));
   const bool is_for_stop = !stop.causes.empty() && stop.causes.front()->is_graceful;
   // The eviction of a node that still has roles begins with a forced drain.
   std::string deed = " drained ";

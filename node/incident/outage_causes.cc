@@ -276,7 +276,7 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
   const std::int64_t from =
       outage.is_estimate() ? blame_.before(start, delay + 2 * detection + kSecond) : start;
   const Verdict crash = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from,
-                                        std::min(start + kSecond, end_of(outage)));
+                                        std::min(blame_.after(start, kSecond), end_of(outage)));
   if (!crash.causes.empty()) return draft_of(*crash.causes.front());
   if (const auto job = jobs_.find(outage.job());
       job != jobs_.end() && job->second.failure != nullptr)

@@ -347,6 +347,13 @@ TEST(Account, TellsAPlannedStopFromAFailure) {
               has("HV02 is Down. Its computer stopped, and it has not rejoined"));
 }
 
+TEST(Account, AnAdvanceOfTheClockDoesNotSeparateAStopFromItsDrain) {
+  const Evidence evidence =
+      after({"do: node stop HV02", "expect: node(HV02).state == Down\n    within: 10s",
+             "do: time advance 1h", "pause: 5s"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("An operator stopped HV02."));
+}
+
 TEST(MigrationAccount, NamesWhatEndedTheJob) {
   const auto ended_by = [](const std::string& step) {
     return migration_of(
