@@ -229,6 +229,12 @@ TEST_F(Migration, ASecondMigrationOfTheSameVmIsRefused) {
   EXPECT_EQ(first->wait().exit, 20);
 }
 
+TEST_F(Migration, ARefusalOfAPausedVmSuggestsResume) {
+  create("web", "node-1");
+  object("vm pause web");
+  EXPECT_NE(run("migrate web").err.find("failsim vm resume web"), std::string::npos);
+}
+
 TEST_F(Migration, ADownTargetIsRefused) {
   create("web", "node-1");
   ASSERT_EQ(run("node kill node-3").exit, 0);
