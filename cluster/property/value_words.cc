@@ -130,15 +130,22 @@ std::string words_for_number(std::string_view property, std::string_view unit,
   return std::to_string(number) + " " + std::string(unit);
 }
 
+std::map<std::uint32_t, std::string_view> words_of_values(const PropertySpec& spec) {
+  std::map<std::uint32_t, std::string_view> words;
+  for (const ValueWord& one : kValueWords) {
+    if (one.property == spec.name) words.emplace(one.number, one.word);
+  }
+  return words;
+}
+
 std::string other_forms_of(const PropertySpec& spec) {
   if (const PropertyUnit* unit = convertible_unit(spec)) {
     return " It counts whole " + std::string(unit->name) + ", and may be written like " +
            std::string(unit->example) + ".";
   }
   std::string words = spec.unit == "switch" ? "true, false" : "";
-  for (const ValueWord& one : kValueWords) {
-    if (one.property == spec.name) words += (words.empty() ? "" : ", ") + std::string(one.word);
-  }
+  for (const auto& [number, word] : words_of_values(spec))
+    words += (words.empty() ? "" : ", ") + std::string(word);
   return words.empty() ? "" : " These words are accepted too: " + words + ".";
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,6 +25,8 @@ std::optional<std::int64_t> number_in_words(const PropertySpec& spec, std::strin
 // The reverse of number_in_words: returns "High", "yes" or "250 ms" for a number of the property
 // with this name and unit. Returns an empty string if the number speaks for itself.
 std::string words_for_number(std::string_view property, std::string_view unit, std::int64_t number);
+// Returns the words of the values that have one, such as "Medium" for the Priority 2000.
+std::map<std::uint32_t, std::string_view> words_of_values(const PropertySpec& spec);
 // Returns a sentence with a leading space about what number_in_words accepts, or an empty string.
 std::string other_forms_of(const PropertySpec& spec);
 

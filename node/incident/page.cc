@@ -33,7 +33,7 @@ std::string fill_page(std::string_view html, std::string_view title, std::string
   const std::string data = as_script_data(json);
   parts.insert({{"title", escaped_title},
                 {"data", data},
-                {"account-style", kAccountStyle},
+                {"shared-style", kSharedStyle},
                 {"account-script", kAccountScript}});
   // There is only one pass, because a user's text may look like a placeholder.
   std::string page;

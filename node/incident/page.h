@@ -13,7 +13,7 @@ namespace failsim::incident {
 std::string page_of(const boost::json::object& account);
 
 // Fills in the template of any page that shows an account. "{{title}}" and "{{data}}" are escaped.
-// "{{account-style}}" and "{{account-script}}" become the renderer, which defines showAccount().
+// "{{shared-style}}" becomes the style sheet, and "{{account-script}}" defines showAccount().
 // Any other placeholder is taken from `parts` as it is.
 std::string fill_page(std::string_view html, std::string_view title, std::string_view json,
                       std::map<std::string_view, std::string_view> parts = {});

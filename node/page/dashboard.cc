@@ -2,6 +2,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "cluster/property/value_words.h"
 #include "node/api/routes.h"
 #include "node/http/error_json.h"
 #include "node/http/web_socket.h"
@@ -21,6 +22,25 @@ constexpr std::string_view kPagePolicy =
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
     "require-trusted-types-for 'script'";
 
+// The page shows a stored property's value with the unit or the word that its declaration gives.
+// The declarations are listed by the kind of object and then by name, and contain no cluster data.
+const PageFile& stored_properties_file() {
+  static const std::string kContent = [] {
+    json::object kinds;
+    for (const PropertySpec& spec : all_properties()) {
+      json::object words;
+      for (const auto& [number, word] : words_of_values(spec)) words[std::to_string(number)] = word;
+      json::value& kind = kinds[name(spec.kind)];
+      if (kind.is_null()) kind.emplace_object();
+      kind.as_object()[spec.name] = json::object{
+          {"unit", spec.unit}, {"help", spec.description}, {"words", std::move(words)}};
+    }
+    return json::serialize(kinds);
+  }();
+  static const PageFile kFile{"stored.json", kContent};
+  return kFile;
+}
+
 const PageFile* file_at(std::string_view target) {
   target = target.substr(0, target.find('?'));
   if (!target.starts_with('/')) return nullptr;
@@ -28,11 +48,12 @@ const PageFile* file_at(std::string_view target) {
   for (const PageFile& file : page_files()) {
     if (file.name == name) return &file;
   }
-  return nullptr;
+  return name == "stored.json" ? &stored_properties_file() : nullptr;
 }
 
 std::string type_of(std::string_view name) {
   if (name.ends_with(".svg")) return "image/svg+xml";
+  if (name.ends_with(".json")) return "application/json";
   if (name.ends_with(".js")) return "text/javascript; charset=utf-8";
   return name.ends_with(".css") ? "text/css; charset=utf-8" : "text/html; charset=utf-8";
 }

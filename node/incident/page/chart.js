@@ -85,7 +85,7 @@ function tickOf(spanMs) {
 /** @param {Chart} chart @param {string} look @param {number} fromMs */
 function markOf({spanMs}, look, fromMs, toMs = fromMs, style = '') {
   const [left, right] = [fromMs, toMs].map((time) => 100 * Math.max(0, Math.min(1, time / spanMs)));
-  return h('span', {class: look, style: `left:${left}%;width:${right - left}%;${style}`});
+  return h('i', {class: look, style: `left:${left}%;width:${right - left}%;${style}`});
 }
 
 /** @param {Part[]} label @param {Part[]} marks */
@@ -96,7 +96,7 @@ const laneOf = (label, ...marks) =>
 function axisOf({spanMs}, title) {
   const {unit, count, share} = tickOf(spanMs);
   const ticks = Array.from({length: Math.ceil(.93 / share)}, (_, i) => h('span', {style: `left:${100 * i * share}%`}, i ? `${i * count} ${unit}` : '0'));
-  return h('div', {key: title, class: 'axis'}, laneOf([title], ...ticks));
+  return h('div', {key: title, class: 'ticks'}, laneOf([title], ...ticks));
 }
 
 /** @param {Outage[]} outages */
@@ -111,12 +111,15 @@ function fateOf(outages) {
 }
 
 /** A group has thin bars for an even sample of its outages, which includes the first and the last.
+ * Outages that would look the same share one bar.
  * @param {Chart} chart @param {Outage[]} outages */
 function barsOf(chart, outages) {
-  const sorted = [...outages].sort((one, other) => one.offset_ms - other.offset_ms), count = Math.min(BARS_IN_GROUP, sorted.length);
+  const [longest] = outages, isNear = (/** @type {number} */ gapMs) => Math.abs(gapMs) < chart.spanMs / 100;
+  const areSame = outages.every(({offset_ms, duration_ms}) => isNear(offset_ms - longest.offset_ms) && isNear(duration_ms - longest.duration_ms));
+  const sorted = areSame ? [longest] : [...outages].sort((one, other) => one.offset_ms - other.offset_ms), count = Math.min(BARS_IN_GROUP, sorted.length);
   return Array.from({length: count}, (_, i) => {
     const {offset_ms, duration_ms, end} = sorted[i && Math.round(i * (sorted.length - 1) / (count - 1))];
-    return markOf(chart, end ? 'outage' : 'outage ongoing', offset_ms, end ? offset_ms + duration_ms : Infinity,
+    return markOf(chart, end ? 'down' : 'down ongoing', offset_ms, end ? offset_ms + duration_ms : Infinity,
         count > 1 ? `height:${24 / count - 1}px;top:${10 + 24 * i / count}px` : '');
   });
 }
@@ -126,8 +129,8 @@ function outageLane(chart, outages, place) {
   const {folds} = chart, [{end}] = outages, key = `${chart.key}/${place}`, isGroup = outages.length > 1, isOpen = isGroup && folds.isOpen(key);
   const names = namesOf(outages), subject = h('b', {}, subjectOf(outages), names.length < outages.length && `, ${counted(outages.length, 'outage')}`);
   const label = h('div', {}, isGroup ? folds.toggle(key, isOpen, subject) : subject, ' ',
-      h('span', {class: !end && 'critical'}, `${end ? 'down for' : 'still down after'} ${lengthOf(outages)}`),
-      h('p', {class: 'aside'}, fateOf(outages)), names.length > 1 && !isOpen && h('p', {class: 'aside'}, fewNames(names, 2)));
+      h('span', {class: !end && 'bad'}, `${end ? 'down for' : 'still down after'} ${lengthOf(outages)}`),
+      h('p', {class: 'small'}, fateOf(outages)), names.length > 1 && !isOpen && h('p', {class: 'small'}, fewNames(names, 2)));
   return h('li', {}, laneOf([label], ...barsOf(chart, outages)),
       isOpen && h('ul', {class: 'unfolded'}, ...folds.firstOf(key, outages, MEMBERS_SHOWN, (outage) => outageLane(chart, [outage], place))));
 }
@@ -153,7 +156,7 @@ function stepLane(chart, step, waitStartMs) {
   const chips = settings.flatMap(({name, value}) => [' ', h('code', {class: 'setting'}, value ? `${name} = ${value}` : name)]);
   return h('li', {}, laneOf([h('span', {class: 'offset'}, time), h('div', {}, text, h('p', {}, ...chips))],
       settings.length > 0 && waitStartMs < spanMs && markOf(chart, 'wait', waitStartMs, offset_ms),
-      offset_ms > spanMs ? h('span', {class: 'later'}, 'later →') : markOf(chart, 'moment', offset_ms, last_offset_ms)));
+      offset_ms > spanMs ? h('span', {class: 'later small'}, 'later →') : markOf(chart, 'moment', offset_ms, last_offset_ms)));
 }
 
 /** @param {Chart} chart @param {Cause} cause */
@@ -165,14 +168,14 @@ export function chartOf(course, chosen) {
   const {steps, affected} = course, {key, folds, origin} = chosen, chart = {...chosen, spanMs: spanOf(course)}, starts = waitStarts(steps);
   if (steps.length + affected.length === 0) return null;
   /** @param {boolean} isUsed @param {string} look @param {string} meaning */
-  const entry = (isUsed, look, meaning) => isUsed && h('span', {}, h('span', {class: look}), meaning);
-  return h('div', {class: 'chart', style: `--tick:${100 * tickOf(chart.spanMs).share}%`},
+  const entry = (isUsed, look, meaning) => isUsed && h('span', {}, h('i', {class: look}), meaning);
+  return h('div', {style: `--tick:${100 * tickOf(chart.spanMs).share}%`},
       affected.length > 0 && axisOf(chart, affected.every(({type}) => type === 'vm') ? 'Affected VMs' : 'Affected roles'),
-      h('ul', {class: 'affected'}, ...folds.firstOf(key + '/outages', alikeOutages(affected), OUTAGE_GROUPS_SHOWN, (group, i) => outageLane(chart, group, i))),
+      h('ul', {class: 'affected gridded'}, ...folds.firstOf(key + '/outages', alikeOutages(affected), OUTAGE_GROUPS_SHOWN, (group, i) => outageLane(chart, group, i))),
       axisOf(chart, 'Step by step'),
-      h('ol', {class: 'sequence'}, origin && originLane(chart, origin),
+      h('ol', {class: 'sequence gridded'}, origin && originLane(chart, origin),
           ...folds.firstOf(key + '/steps', steps, STEPS_SHOWN, (step, i) => stepLane(chart, step, starts[i]))),
-      h('p', {'class': 'key aside', 'aria-hidden': true}, entry(affected.some(({end}) => !end), 'outage ongoing', 'still down'),
-          entry(affected.some(({end}) => end), 'outage', 'was down'),
-          entry(steps.some(({settings}) => settings.length > 0), 'wait', 'a wait that a setting controls')));
+      h('p', {'class': 'legend', 'aria-hidden': true}, entry(affected.some(({end}) => !end), 'down ongoing', 'Still down'),
+          entry(affected.some(({end}) => end), 'down', 'Down'),
+          entry(steps.some(({settings}) => settings.length > 0), 'wait', 'A wait that a setting controls')));
 }

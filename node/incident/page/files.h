@@ -6,7 +6,8 @@
 namespace failsim::incident {
 
 extern const std::string_view kAccountHtml;
-extern const std::string_view kAccountStyle;
+// Every HTML page that failsim writes contains this style sheet, shared.css.
+extern const std::string_view kSharedStyle;
 extern const std::string_view kAccountScript;
 
 }  // namespace failsim::incident

@@ -9,6 +9,9 @@ export const durationText = (ms) => ms < 1000 ? `${Math.floor(ms)} ms` : ms < 12
 export const numberText = new Intl.NumberFormat('en').format;
 /** @param {number} count @param {string} noun */
 export const counted = (count, noun) => `${numberText(count)} ${noun}${count === 1 ? '' : 's'}`;
+/** "TurnedOff" becomes "Turned off".
+ * @param {string} name */
+export const spaced = (name) => name.replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (capital) => ' ' + capital.toLowerCase());
 /** A field of an answer.
  * @param {any} value @returns {string} */
 export const plain = (value) => Array.isArray(value) ? value.join(', ') : String(value?.message ?? value?.name ?? value ?? '');

@@ -1,18 +1,19 @@
-// The dashboard's header: the cluster summary, the playback controls of simulations and recordings, and notices.
+// The dashboard's header, which is one line; the quorum below the map; the playback controls; and notices.
+import {LOOK_OF_SEVERITY} from './account.js';
 import {run} from './actions.js';
 import {ask} from './connection.js';
 import {explain, openDialog} from './dialog.js';
 import {button, byId, h, inputById, options, show, small} from './dom.js';
 import {faultsById, openFaultPicker} from './faults.js';
 import {openNewVm, openWitness} from './menus.js';
-import {LOOK_OF_SEVERITY, MARKS, healthOf, problemsOf, reasons} from './problems.js';
+import {MARKS, healthOf, problemsOf, reasons} from './problems.js';
 import {isCurrent, state, tell} from './state.js';
 import {TABLES, openTable} from './tabs.js';
 import {counted, numberText} from './wording.js';
 
 /** @typedef {{look: import('./problems.js').Look, text: string, problem?: import('./state.js').Problem}} Pill */
 
-const SPEEDS = ['0.02', '0.1', '0.5', '1', '2', '5', '20', '100'], STEP_MS = 1000, PROBLEMS_SHOWN = 4;
+const SPEEDS = ['0.02', '0.1', '0.5', '1', '2', '5', '20', '100'], STEP_MS = 1000, PILLS_SHOWN = 2;
 let speed = '1', isSeeking = false;
 
 /** A node can reach enough votes and still have no quorum. */
@@ -29,7 +30,7 @@ function quorumText() {
 function pillOf({look, text, problem}) {
   const parts = [h('i', {'aria-hidden': true}, MARKS[look]), text], traits = {key: problem?.reason, class: 'pill ' + look, title: problem?.cause};
   if (!problem || !(problem.kind in TABLES)) return h('span', traits, ...parts);
-  return h('button', {...traits, title: 'Show in the table', onclick: () => openTable(problem.kind, {filter: `state:"${problem.label}"`})}, ...parts);
+  return h('button', {...traits, title: `${text}. Click to show it in the table.`, onclick: () => openTable(problem.kind, {filter: `state:"${problem.label}"`})}, ...parts);
 }
 
 /** The quorum's button stands for the problem "no-quorum".
@@ -47,25 +48,24 @@ export function showBar() {
   const {name, leader, quorum, stage} = state.cluster, {witness} = quorum, faults = faultsById().size;
   const running = [...state.vms.values()].filter((vm) => vm.state.name === 'Running' && healthOf('vm', vm).look !== 'bad').length;
   const found = pills(faults), [verdict, votes] = quorumText(), isLost = !quorum.quorum && !state.trouble;
-  const rest = found.slice(PROBLEMS_SHOWN), witnessProblem = witness && problemsOf('witness', witness.name)[0];
+  const shown = PILLS_SHOWN - +isLost, rest = found.slice(shown), witnessProblem = witness && problemsOf('witness', witness.name)[0];
   const quorumButton = h('button', {key: 'quorum', id: 'quorum', class: isLost ? 'pill bad' : 'plain', title: 'Explain the quorum', onclick: () => explain('quorum')},
       isLost && h('i', {'aria-hidden': true}, MARKS.bad), h('b', {}, verdict), `${isLost ? ':' : ''} ${votes}`);
   const title = `${isLost ? verdict + ' · ' : found[0]?.look === 'bad' ? found[0].text + ' · ' : ''}${name} · failsim`;
   if (document.title !== title) document.title = title;
   show(byId('bar'), h('h1', {}, name),
-      h('div', {key: 'health', id: 'health', class: 'row'}, isLost && quorumButton, ...found.slice(0, PROBLEMS_SHOWN).map(pillOf),
+      h('div', {key: 'health', id: 'health', class: 'row'}, isLost && quorumButton, ...found.slice(0, shown).map(pillOf),
           rest.length > 0 && button(`${rest.length} more`, () => openDialog('Problems', h('div', {class: 'row'}, ...found.map(pillOf))), {class: 'plain link'}),
           !isLost && found.length === 0 && pillOf({look: 'good', text: 'Healthy'})),
-      isCurrent() && quorumButton,
-      witness && h('button', {key: 'witness', id: 'witness', class: 'plain', onclick: () => openWitness(witness.name)}, witness.name + ' ',
-          h('b', {class: witnessProblem ? 'bad' : ''}, witnessProblem ? witnessProblem.label : witness.votes ? 'has a vote' : 'has no vote')),
-      isCurrent() && h('span', {}, 'Leader ', h('b', {}, leader ?? 'none')),
       isCurrent() && !state.loading && h('span', {}, `${numberText(running)} of ${counted(state.vms.size, 'VM')} running`),
-      h('span', {class: 'small grow'}, `seen from ${quorum.seen_by}`),
-      h('div', {class: 'row'},
+      h('div', {key: 'actions', id: 'actions', class: 'row'},
           stage.may_break && faults > 0 && button('Heal all', () => run('fault', 'heal', '--all'), {key: 'heal'}),
           stage.may_break && button('Break something', () => openFaultPicker(), {class: 'bad'}),
           stage.may_ask && button('New VM', openNewVm, {class: 'main'})));
+  show(byId('standing'), isCurrent() && quorumButton,
+      witness && h('button', {key: 'witness', id: 'witness', class: 'plain', onclick: () => openWitness(witness.name)}, witness.name + ' ',
+          h('b', {class: witnessProblem ? 'bad' : ''}, witnessProblem ? witnessProblem.label : witness.votes ? 'has a vote' : 'has no vote')),
+      isCurrent() && h('span', {}, 'Leader ', h('b', {}, leader ?? 'none')), small(`Seen from ${quorum.seen_by}`));
   if (stage.speed_percent !== undefined) showPlayback();
 }
 
@@ -93,9 +93,8 @@ export function showNotices() {
   const {quorum, stage} = state.cluster;
   const isAlone = stage && stage.speed_percent === undefined && !quorum.quorum;
   document.body.classList.toggle('stale', state.trouble !== '');
-  document.body.classList.toggle('unsure', stage !== undefined && !isCurrent());
   show(byId('notices'),
-      h('p', {class: 'bad'}, state.trouble || isAlone && `${quorum.seen_by} has no quorum, so this may be out of date. Click another node to open its dashboard.`),
-      h('p', {}, stage?.note),
-      state.notice && h('p', {class: 'row'}, h('span', {class: 'grow'}, state.notice), button('OK', () => tell({notice: ''}))));
+      h('p', {class: 'note bad'}, state.trouble || isAlone && `${quorum.seen_by} has no quorum, so this may be out of date. Click another node to open its dashboard.`),
+      h('p', {class: 'note'}, stage?.note),
+      state.notice && h('p', {class: 'note row'}, h('span', {class: 'grow'}, state.notice), button('OK', () => tell({notice: ''}))));
 }

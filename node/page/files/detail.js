@@ -1,5 +1,5 @@
 // The detail pane: the actions and all properties of the selected row, or the actions that several rows have in common.
-import {classOf, labelOf} from './classes.js';
+import {classOf, isInternal, labelOf} from './classes.js';
 import {button, byId, h, show, small} from './dom.js';
 import {factsOf, tagOf} from './facts.js';
 import {selectAll} from './grid.js';
@@ -33,7 +33,7 @@ function describeOne(type, {key, row}) {
   const {value, error} = isObject ? query(`objects/${type}/${encodeURIComponent(key)}`) : {value: {}, error: ''};
   // The stream is newer than the answer, but has no data about guests.
   const all = {...value, ...row, guest: value?.guest};
-  const properties = classOf(type)?.properties.filter(({name, is_constant}) => name !== 'name' && name !== 'program' && !is_constant) ?? [];
+  const properties = classOf(type)?.properties.filter(({name, is_constant}) => name !== 'name' && name !== 'program' && !is_constant && !isInternal(name)) ?? [];
   const vm = type === 'group' && state.vms.get(key);
   return [problemListOf(type, key), ...actionsOf(type, [all]), error && !streamedRows(type) && h('p', {class: 'bad'}, error),
     ...vm || type === 'vm' ? describeProgram(key) : [], factsOf(properties, all),

@@ -1,7 +1,6 @@
 // Draws the health and the properties of one object, for the detail pane, the map and its dialogs.
-import {labelOf, textOf, valueOf} from './classes.js';
+import {labelOf, listSummaryOf, textOf, valueOf} from './classes.js';
 import {h} from './dom.js';
-import {counted} from './wording.js';
 
 /** @typedef {import('./state.js').Row} Row */
 
@@ -13,8 +12,8 @@ export const tagOf = ({look, text}) => text !== '' && h('span', {class: 'tag ' +
 /** Lists the properties that have a value.
  * @param {import('./classes.js').Property[]} properties @param {Row} row */
 export const factsOf = (properties, row) => h('dl', {}, ...properties.flatMap((property) => {
-  const {name, help} = property, value = valueOf(property, row), text = textOf(name, value);
+  const {name, help} = property, value = valueOf(property, row), text = textOf(property, value);
   const isLong = Array.isArray(value) && value.length > LONGEST_OPEN_LIST;
-  const items = () => h('details', {}, h('summary', {}, counted(value.length, 'item')), text.replaceAll(', ', '\n'));
+  const items = () => h('details', {}, h('summary', {}, listSummaryOf(property, value)), text.replaceAll(', ', '\n'));
   return text === '' ? [] : [h('dt', {key: name, title: help}, labelOf(name)), h('dd', {key: name}, isLong ? items() : text)];
 }));

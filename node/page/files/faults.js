@@ -3,6 +3,7 @@ import {outputOf, run} from './actions.js';
 import {openDialog, openForm} from './dialog.js';
 import {button, byId, h, inputById, show, small} from './dom.js';
 import {nodeNames, siteNames, state} from './state.js';
+import {durationText} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Fault} Fault
@@ -46,7 +47,7 @@ export function showFaults() {
     const orders = [...new Set(parts.map((part) => part.order))], leftMs = parts[0].remaining_ms;
     return h('li', {key: id, class: 'row'},
         h('code', {class: 'grow'}, orders.slice(0, 2).join('\n'), orders.length > 2 && ' …'),
-        leftMs !== undefined && small(`${Math.ceil(leftMs / 1000)} s`),
+        leftMs !== undefined && small(`${durationText(Math.ceil(leftMs / 1000) * 1000).replace('.0 ', ' ')} left`),
         state.cluster.stage.may_break && button('Heal', () => run('fault', 'heal', String(id)), {'aria-label': `Heal ${orders[0]}`}));
   });
   show(byId('faults'), ...rows.length ? [h('h2', {class: 'bad'}, 'Active faults'), h('ul', {}, ...rows)] : [],

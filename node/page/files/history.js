@@ -1,7 +1,10 @@
 // Builds the timeline's data by working backwards from the current state through the events.
+// Outages are not derived here. They come from the cluster's account (docs/internals/outages.md).
 import {faultsById, reachOf} from './faults.js';
-import {MS} from './lanes.js';
-import {allNodes, state} from './state.js';
+import {latestAccount} from './incidents.js';
+import {MS, outagesIn} from './lanes.js';
+import {healthOf} from './problems.js';
+import {allNodes, isCurrent, state} from './state.js';
 import {clockText} from './wording.js';
 
 /**
@@ -10,13 +13,15 @@ import {clockText} from './wording.js';
  */
 
 const SPANS_KEPT = 200;
+// The cluster keeps only this many outages of each VM.
+const OUTAGES_KEPT = 16;
 
 // Leader changes have no event, and fault events need a quorum, so both are recorded when they are observed.
 /** @type {Run['leaders']} */
 let leaders = [];
 /** @type {Map<number, Run['faults'][0]>} */
 const faults = new Map();
-let notedUntil = 0;
+let notedUntil = 0, currentUntil = 0;
 
 /** @param {?string} [name] */
 const numberOf = (name) => state.nodes.get(name ?? '')?.id ?? 0;
@@ -30,8 +35,10 @@ export function noteHistory(events = []) {
   if (now < notedUntil) {
     leaders = [];
     faults.clear();
+    currentUntil = 0;
   }
   notedUntil = now;
+  if (state.cluster.quorum && isCurrent()) currentUntil = now;
   if (last) last.to = now;
   if (leaders.at(-1)?.node !== leader) leaders = [...leaders.slice(-SPANS_KEPT), {node: leader, from: now, to: now}];
   for (const [id, parts] of faultsById()) faults.set(id, {...bandOf(parts, faults.get(id)?.from ?? now), to: now});
@@ -56,11 +63,28 @@ function spansOf(events, kind, present) {
   }));
 }
 
+/** Returns the last time at which the serving node is known to have had the cluster's current state. */
+const lastCertainTime = () => Math.max(currentUntil, (state.events.at(-1)?.atMs ?? 0) * MS);
+
+/** A VM is never drawn as running for a time that the account cannot vouch for.
+ * @param {Run} run @param {number} vm @param {import('./state.js').Vm} row @param {number} from the start of its lane */
+function addOutages(run, vm, row, from) {
+  const {account, error} = latestAccount(), {end} = run;
+  if (!account) return void run.unknowns.push({vm, from, to: end});
+  const outages = outagesIn(account, row.name).map(({fromMs, toMs, text}) => ({vm, text, from: fromMs * MS, to: Math.min(end, toMs * MS)}));
+  run.outages.push(...outages.filter((outage) => outage.from <= end));
+  if (outages.length >= OUTAGES_KEPT) run.unknowns.push({vm, from, to: Math.min(...outages.map((outage) => outage.from))});
+  const isInDoubt = error || ['bad', 'unknown'].includes(healthOf('vm', row).look);
+  const doubtFrom = Math.min(isInDoubt ? account.now_ms * MS : end, isCurrent() ? end : lastCertainTime());
+  if (doubtFrom < end) run.unknowns.push({vm, from: doubtFrom, to: end});
+}
+
 /** @param {Run} run @param {import('./state.js').Vm} row @param {ClusterEvent[]} events */
 function addVm(run, row, events) {
   const vm = run.vms.push(row.name) - 1;
-  const owners = spansOf(events, 'owner', row.owner_node).map((span) => ({...span, vm, node: numberOf(span.value), epoch: span.began?.epoch}));
+  const owners = spansOf(events, 'owner', row.owner_node).map((span) => ({...span, vm, node: numberOf(span.value)}));
   run.owners.push(...owners);
+  addOutages(run, vm, row, owners[0].from);
   for (const running of spansOf(events, 'vm-state', row.state).filter(({value}) => value.name === 'Running')) {
     for (const owner of owners) {
       for (const up of run.processes.filter(({node}) => node === owner.node)) {
@@ -94,7 +118,8 @@ export function runOf(vms) {
     processes: nodes.flatMap((node) => spansOf(events.get('node/' + node.name) ?? [], 'node-state', node.state)
         .filter(({value}) => value.name !== 'Down').map((span) => ({...span, node: node.id}))),
     leaders, faults: [...faults.values()].sort((one, other) => one.from - other.from),
-    vms: [], owners: [], executions: [], phases: [], rounds: [],
+    vms: [], owners: [], executions: [], phases: [], rounds: [], outages: [],
+    unknowns: isCurrent() ? [] : nodes.map(({id}) => ({node: id, from: lastCertainTime(), to: state.timeMs * MS})),
   };
   for (const vm of vms) addVm(run, vm, events.get('vm/' + vm.name) ?? []);
   return run;

@@ -12,24 +12,24 @@ import {changed, state, tell} from './state.js';
 const LEAST_PAUSE_MS = 1500;
 const query = newQuery(changed, LEAST_PAUSE_MS);
 // Outages grow, and measurements replace estimates, without an event.
-const OPEN_REFRESH_MS = 3000, CLOSED_REFRESH_MS = 30000;
+const BUSY_REFRESH_MS = 3000, QUIET_REFRESH_MS = 30000;
 
 const panel = /** @type {HTMLDetailsElement} */ (byId('incidents'));
 /** @type {import('./account.js').Account | undefined} */
 let drawn;
-let isFirstAnswer = true;
 
 panel.ontoggle = changed;
 
-export function showIncidents() {
-  const period = Math.floor(state.timeMs / (panel.open ? OPEN_REFRESH_MS : CLOSED_REFRESH_MS));
+/** Returns the latest account, from which the timeline also takes its outages.
+ * @returns {{account: typeof drawn, error?: string}} */
+export function latestAccount() {
+  const period = Math.floor(state.timeMs / (panel.open || reasons().length > 0 || state.cluster.faults?.length ? BUSY_REFRESH_MS : QUIET_REFRESH_MS));
   const {value, error} = query('incidents', [period, state.problemsVersion, state.cluster.faults?.map(({id}) => id)].join());
-  const account = /** @type {typeof drawn} */ (value);
-  // A later incident changes only the headline, so that the map does not move away under the pointer.
-  if (account && isFirstAnswer) {
-    panel.open ||= account.incidents.some(({impact}) => impact !== 'planned');
-    isFirstAnswer = false;
-  }
+  return {account: value, error};
+}
+
+export function showIncidents() {
+  const {account, error} = latestAccount();
   const doubt = error || state.trouble && 'The node does not answer.';
   // The stream is newer than the account, whose all-clear must not outlast the first problem.
   const isOvertaken = account?.all_clear && reasons().some(({problems}) => problems[0].severity !== 'info');

@@ -1,8 +1,8 @@
 // The rows of one table as text, kept in order. An update formats only the rows that changed, and sorts an array that
 // is nearly sorted already, so that thousands of rows can follow the stream.
-import {textOf, valueOf} from './classes.js';
+import {listSummaryOf, textOf, valueOf} from './classes.js';
 import {LOOKS, healthOf} from './problems.js';
-import {byName, counted} from './wording.js';
+import {byName} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Row} Row
@@ -62,10 +62,10 @@ export class Listing {
 
   /** @param {Entry} entry */
   #format(entry) {
-    const texts = this.columns.map((column, i) => i === this.stateColumn ? entry.health.text : textOf(column.name, valueOf(column, entry.row)));
+    const texts = this.columns.map((column, i) => i === this.stateColumn ? entry.health.text : textOf(column, valueOf(column, entry.row)));
     entry.folded = texts.map((text) => text.toLowerCase());
     // A long list is counted instead of cut off. The filter still finds its items.
-    entry.cells = this.columns.map(({name, is_list}, i) => is_list && texts[i].length > LONGEST_LIST ? counted(entry.row[name].length, 'item') : texts[i]);
+    entry.cells = this.columns.map((column, i) => column.is_list && texts[i].length > LONGEST_LIST ? listSummaryOf(column, entry.row[column.name]) : texts[i]);
   }
 
   #sort() {

@@ -33,7 +33,7 @@ function drawFrame() {
   isPausing = stale.length > 0 && !document.hidden;
   if (!isPausing) return;
   setTimeout(drawFrame, FRAME_PAUSE_MS);
-  byId('board').hidden = byId('incidents').hidden = false;
+  byId('board').hidden = false;
   for (const group of stale.filter(({drawnAt, pauseMs}) => now >= drawnAt + pauseMs)) {
     Object.assign(group, {drawnAt: now, isStale: false});
     for (const part of group.parts) part();
@@ -70,7 +70,7 @@ function arrange() {
     byId('time').before(byId('lists'));
     byId('drains').before(byId('detail'));
   } else {
-    byId('time').before(byId('map'));
+    byId('incidents').before(byId('map'));
     byId('time').after(byId('lists'));
     byId('list').after(byId('detail'));
   }

@@ -3,7 +3,7 @@
 import {button, byId, h, show, small, unlessSame} from './dom.js';
 import {tagOf} from './facts.js';
 import {reachOf} from './faults.js';
-import {bytesText, nodeColour} from './lanes.js';
+import {bytesText} from './lanes.js';
 import {move, openNode, openVm} from './menus.js';
 import {MARKS, healthOf, problemsOf} from './problems.js';
 import {allNodes, changed, isCurrent, isLarge, nodeNames, nodesBySite, openMigrations, seatOf, siteNames, state} from './state.js';
@@ -12,6 +12,7 @@ import {byName, counted} from './wording.js';
 /** @typedef {import('./state.js').Vm} Vm */
 
 const DRAG_BEGINS_PX = 6;
+const CARD_EDGES = {good: 'good', warn: 'warn', bad: 'fault', idle: 'faint', unknown: 'faint'};
 /** The nodes that show all of their VMs.
  * @type {Set<string>} */
 const unfolded = new Set();
@@ -73,7 +74,7 @@ function tileOf(node, vms, faults) {
   const note = shown === 'good' ? counted(vms.length, 'VM') : look === 'good' ? troubles[0] : look === 'unknown' ? 'Unknown' : label;
   return h('button', {'key': name, 'id': 'node-' + node.id, 'class': 'tile ' + shown, 'aria-haspopup': 'dialog', 'onclick': () => openNode(node),
                       'title': [text, counted(vms.length, 'VM'), memory, ...isLeader ? ['leader'] : [], ...troubles].join(', ')},
-      h('b', {}, name), h('span', {class: 'note'}, h('i', {'aria-hidden': true}, MARKS[shown]), note, isLeader && h('span', {class: 'star', role: 'img', 'aria-label': 'leader'}, '★')),
+      h('b', {}, name), h('span', {class: 'status'}, h('i', {'aria-hidden': true}, MARKS[shown]), note, isLeader && h('span', {class: 'star', role: 'img', 'aria-label': 'leader'}, '★')),
       meterOf(node));
 }
 
@@ -89,7 +90,7 @@ function cardOf(node, vms, faults) {
   vms.sort((one, other) => byName(one.name, other.name));
   const arriving = openMigrations().filter(({to, vm}) => to === name && state.vms.get(vm)?.owner_node !== name);
   return h('article', {key: name, id: 'node-' + node.id, class: health.look === 'bad' ? 'node out' : 'node',
-                       style: `border-top-color:${isCurrent() && health.look !== 'bad' ? nodeColour(node.id) : 'var(--faint)'}`},
+                       style: `border-top-color:var(--${CARD_EDGES[health.look]})`},
       h('div', {class: 'row'}, h('h2', {}, button(name, () => openNode(node), {'class': 'plain', 'aria-haspopup': 'dialog'})),
           tagOf(health), isCurrent() && state.cluster.leader === name && tag('leader', 'leads'),
           status.value !== 0 && health.look === 'good' && tag(status.name, 'idle'),

@@ -85,7 +85,7 @@ function cardOf(migration) {
         (migration.rounds ? `The guest dirties ${bytesText(migration.dirty_bytes_per_second)}/s, and the` : 'The') +
         ` link carries ${bytesText(migration.sent_bytes_per_second)}/s.`,
     first && `Forecast: ${first}.`,
-    migration.expected_total_ms > 0 && first !== forecastOf(migration) && `Latest forecast: ${forecastOf(migration)}.`,
+    !result && migration.expected_total_ms > 0 && first !== forecastOf(migration) && `Latest forecast: ${forecastOf(migration)}.`,
   ];
   return h('article', {key: job_id},
       h('h2', {}, titleOf(migration)), h('div', {class: 'row'}, ...buttonsOf(migration)),

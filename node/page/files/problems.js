@@ -1,10 +1,10 @@
 // Shows the cluster's list of problems (docs/reference/problems.md). The page diagnoses nothing itself: every state takes its
 // colour from this list, and nothing is green while the list may be out of date.
-import {problemItemOf} from './account.js';
+import {LOOK_OF_SEVERITY, problemItemOf} from './account.js';
 import {byId, h, show} from './dom.js';
 import {Folds, groupsOf} from './folding.js';
 import {changed, isCurrent, state} from './state.js';
-import {byName, fewNames} from './wording.js';
+import {byName, fewNames, spaced} from './wording.js';
 
 /**
  * @typedef {import('./state.js').Row} Row
@@ -21,8 +21,6 @@ const PROBLEMS_LISTED = 4;
  * @type {Look[]} */
 export const LOOKS = ['bad', 'unknown', 'warn', 'idle', 'good'];
 export const MARKS = {bad: '▲', unknown: '?', warn: '◆', idle: '■', good: '●'};
-/** @type {Record<Problem['severity'], Look>} */
-export const LOOK_OF_SEVERITY = {critical: 'bad', warning: 'warn', info: 'idle'};
 /** @type {Stateful['state']['name'][]} */
 const SERVING_STATES = ['Up', 'Online', 'Active', 'Running'];
 
@@ -67,9 +65,9 @@ export function healthOf(type, row) {
 
 /** @param {string} type @param {Stateful} row @returns {Health} */
 function healthByState(type, row) {
-  const {name} = row.state, vm = type === 'vm' || type === 'group' ? state.vms.get(row.name) : undefined;
+  const name = spaced(row.state.name), vm = type === 'vm' || type === 'group' ? state.vms.get(row.name) : undefined;
   const problems = type === 'resource' && 'group' in row && row.type === 'Virtual Machine' ? problemsOf('vm', row.group) : problemsOf(type, row.name), [worst] = problems;
-  const stopped = vm?.state.name !== 'Running' && vm?.state.name;
+  const stopped = vm?.state.name !== 'Running' && vm && spaced(vm.state.name);
   const remarks = [...new Set(worst ? problems.map(({label}) => label) : [stopped || vm?.job_id && 'migrating'])]
       .filter((remark) => remark && remark.toLowerCase() !== name.toLowerCase());
   // A node without quorum still knows which other nodes it can reach.
@@ -77,7 +75,7 @@ function healthByState(type, row) {
   if (!isKnown) return {look: 'unknown', text: `Unknown (was ${[name, ...remarks].join(', ')})`};
   const text = remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name;
   if (worst) return {look: LOOK_OF_SEVERITY[worst.severity], text, label: worst.label};
-  if (stopped || !SERVING_STATES.includes(name)) return {look: 'idle', text};
+  if (stopped || !SERVING_STATES.includes(row.state.name)) return {look: 'idle', text};
   const [ofOwner] = 'owner_node' in row && row.owner_node ? problemsOf('node', row.owner_node) : [];
   return ofOwner?.reason === 'node-unreachable' ? {look: 'unknown', text: `Unknown (was ${name})`} : {look: 'good', text};
 }
@@ -90,7 +88,7 @@ export const tally = (type, rows) => groupsOf(rows.map((row) => healthOf(type, r
 /** Lists the problems of one object, with their causes and next steps.
  * @param {string} type @param {string} name */
 export const problemListOf = (type, name) => problemsOf(type, name).length > 0 &&
-    h('div', {key: 'problems', class: 'account'}, h('ul', {}, ...problemsOf(type, name).map(problemItemOf)));
+    h('ul', {key: 'problems'}, ...problemsOf(type, name).map(problemItemOf));
 
 /** @param {Reason} reason */
 function itemOf({summary, problems}) {
@@ -101,5 +99,5 @@ function itemOf({summary, problems}) {
 
 export function showProblems() {
   show(byId('problem-list'), ...reasons().length === 0 ? [] : [h('h2', {}, state.trouble ? 'Last known problems' : 'Problems'),
-    h('div', {class: 'account'}, h('ul', {}, ...folds.firstOf('', reasons(), PROBLEMS_LISTED, itemOf)))]);
+    h('ul', {}, ...folds.firstOf('', reasons(), PROBLEMS_LISTED, itemOf))]);
 }

@@ -35,6 +35,7 @@ function rowsOf({type, columns}) {
   if (missing.length === 0) return {rows};
   const {value, error} = query(type === 'property' ? 'properties?object=' + encodeURIComponent(tabs.object)
                                                    : `objects/${type}?select=${[...new Set([names[0], ...missing])]}`);
+  if (type === 'property') return {rows: value?.map((/** @type {Row} */ row) => ({...row, kind: tabs.object.split('/')[0]})), error};
   if (!rows) return {rows: value, error};
   const rest = new Map(value?.map((/** @type {Row} */ row) => [row.name, row]));
   return {rows: rows.map((row) => ({...row, ...rest.get(row.name)})), error};

@@ -1,7 +1,7 @@
 // The timeline, drawn by the run report's code. It follows the current time, or can be paused and scrolled.
 import {byId, inputById, show} from './dom.js';
 import {runOf} from './history.js';
-import {LABELS, MS, SECOND, colours, drawLanes, drawNames, readColours, setRun, timeOf, tipAt, view, xOf} from './lanes.js';
+import {LABELS, MS, SECOND, STATES, colours, drawLanes, drawNames, readColours, setRun, showLegend, timeOf, tipAt, view, xOf} from './lanes.js';
 import {healthOf} from './problems.js';
 import {allNodes, isLarge, state} from './state.js';
 import {byName, counted} from './wording.js';
@@ -16,13 +16,14 @@ let span = LEAST_SPAN, isZoomed = false;
  * @type {?number} */
 let heldAt = null;
 
-/** Those to which something has happened last. */
+/** The VMs that have a serious problem come first, and then those with the latest events. */
 function vmsShown() {
   const typed = inputById('lane-filter').value.toLowerCase();
   /** @type {Set<import('./state.js').Vm>} */
   const chosen = new Set();
   /** @param {import('./state.js').Vm} [vm] */
   const offer = (vm) => chosen.size < LANES_MOST && vm?.name.toLowerCase().includes(typed) && chosen.add(vm);
+  for (const {severity, group} of state.problems.values()) if (severity === 'critical') offer(state.vms.get(group ?? ''));
   for (let i = state.events.length - 1; i >= 0 && chosen.size < LANES_MOST; --i) {
     if (state.events[i].atMs * MS <= view.to) offer(state.vms.get(state.events[i].vm));
   }
@@ -95,4 +96,5 @@ byId('wider').onclick = () => zoom(2);
 byId('closer').onclick = () => zoom(.5);
 byId('lane-filter').oninput = showTimeline;
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', readColours);
+showLegend(byId('legend'), {...STATES, leader: 'Leader'});
 readColours();

@@ -38,6 +38,30 @@ async function saveScenario(lab, page) {
 const filter = (page, text) => page.type('#filter', `${CONTROL}a${RELEASE}${text}`);
 const firstColumn = (page) => page.evaluate(() => [...document.querySelectorAll('#list td:nth-child(2)')].map((cell) => cell.textContent));
 
+// The header must be one line, and the whole map must be visible without scrolling.
+async function assertFirstScreen(page) {
+  assert.deepEqual(await page.evaluate(() => {
+    scrollTo(0, 0);
+    const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+    return {width: innerWidth, isOneLine: box('#bar').height < 2 * box('#health > *').height,
+            fits: box('#actions').right <= innerWidth, showsMap: box('#map').bottom <= box('footer').top};
+  }), {width: 1280, isOneLine: true, fits: true, showsMap: true});
+}
+
+// Runs in the page. Returns the lane of a VM on the dashboard's timeline, with times in milliseconds.
+async function laneOf(name) {
+  const [{runOf}, {setRun, statesOf}, {state}] = await Promise.all(['history', 'lanes', 'state'].map((module) => import(`/${module}.js`)));
+  setRun(runOf([state.vms.get(name)]));
+  return statesOf(0).map(({state, label, from, to}) => ({state, label, fromMs: from / 1e6, ms: (to - from) / 1e6}));
+}
+
+// Runs in the page. Returns the number of a canvas's pixels that have the colour of the state "down".
+function downPixelsOf(selector) {
+  const canvas = document.querySelector(selector), {data} = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+  const [red, green, blue] = getComputedStyle(canvas).getPropertyValue('--down').match(/\w\w/g).map((hex) => parseInt(hex, 16));
+  return data.filter((value, i) => i % 4 === 0 && value === red && data[i + 1] === green && data[i + 2] === blue).length;
+}
+
 // Runs in the page. Returns the random filters that do not behave as filters must.
 async function wrongFilters() {
   const {exactTerm, matches, parseFilter} = await import('/filter.js');
@@ -242,7 +266,7 @@ const tests = {
     await page.see('#account .affected', 'restarted');
     await page.gone('main:not([hidden])');
     await page.press('#account .offset button');
-    await page.see('.row.now', 'Down');
+    await page.see('.entry.now', 'Down');
     await page.press('#classes button', 'elections');
     await page.see('#hint', 'messages in view');
     await page.pointer({type: 'pointerMove', x: 0, y: 0, origin: await page.see('#canvas')});
@@ -287,7 +311,7 @@ const tests = {
     await page.press('#columns');
     await page.click('dialog [name=vms]');
     await page.press('dialog button', 'Close');
-    await page.see('#list td', '40 items');
+    await page.see('#list td', '40 VMs');
 
     await page.type('#speed', '100');
     await page.see('#health > :first-child', 'No quorum: 2 of');
@@ -298,6 +322,9 @@ const tests = {
     await page.see('#list td', 'Unknown (was Online)');
     await page.see('#node-2', 'not responding');
     await page.gone('.good');
+    assert.match((await page.evaluate(laneOf, 'CORP-PRD-APPLICATION-0001')).at(-1).state, /^(unknown|down)$/);
+    await page.resize(1280, 800);
+    await assertFirstScreen(page);
     await page.audit('no-quorum', 360, 'dark');
     assert.match(await page.evaluate(async () => {
       Object.assign((await import('/state.js')).state.cluster.quorum, {votes: 3, votes_present: 2, votes_needed: 2});
@@ -310,7 +337,8 @@ const tests = {
     lab.directory = run.directory;
     await page.visit((await lab.json('ui', '--print')).link);
     await page.see('#node-1', 'CORP-HV01');
-    await page.see('#account .incident', 'CORP-HV05');  // The page opens on the account, even without quorum.
+    await page.click('#incidents summary');
+    await page.see('#account .incident', 'CORP-HV05');
     await page.screenshot('no-quorum-account');
   },
 
@@ -381,6 +409,7 @@ const tests = {
   async ProblemsAndDrainsAreThoseOfTheCluster(lab) {
     await losePower(lab, 3, 9);
     const page = await pageOf(lab);
+    await page.click('#incidents summary');
     await page.see('#account .still-down', 'sql12');
     await page.see('#node-2 .vm', 'waiting for memory');
     await page.audit('incident');
@@ -410,6 +439,76 @@ const tests = {
     assert.deepEqual(await page.errors(), []);
   },
 
+  async AFailureIsDrawnAsDownOnTheFirstScreen(lab) {
+    await losePower(lab, 3, 9);
+    for (const [name, to] of [['web-001', 'HV03'], ['web-003', 'HV01']]) await lab.run('migrate', name, '--to', to, '--no-wait');
+    await lab.run('time', 'run', '20s');
+    await lab.run('fault', 'inject', 'disk-slow', 'HV03', 'min=1ms');
+    const page = await pageOf(lab);
+    await page.resize(1280, 800);
+    await page.click('#incidents summary');
+    await page.see('.planned', '2 planned operations');
+    await page.gone('.planned .incident');
+    await page.see('#health .link', 'more');
+    await assertFirstScreen(page);
+    await page.see('#news li:has(.tag)', 'and 1 similar');
+
+    // The lanes have the recorded outages, which began before the cluster noticed the failure.
+    const outages = await lab.json('object', 'list', 'outage');
+    for (const [vm, states] of [['web-005', 'running down running'], ['web-001', 'running migrating down running'], ['sql12', 'running down']]) {
+      const lane = (await page.evaluate(laneOf, vm)).filter(({state, ms}) => state === 'down' || ms > 100);
+      const drawn = lane.find(({state}) => state === 'down'), recorded = outages.find((outage) => outage.vm === vm);
+      assert.equal(lane.map(({state}) => state).join(' '), states);
+      assert.ok(Math.abs(drawn.fromMs - Date.parse(recorded.start_time)) <= 2 && Math.abs(drawn.ms - recorded.duration_ms) <= 2, JSON.stringify([drawn, recorded]));
+    }
+    await page.click('#incidents summary');
+    await until('an outage is painted', async () => await page.evaluate(downPixelsOf, '#lanes') > 5000);
+    await page.see('#legend span:has(.down)', 'Down');
+
+    await page.press('#tabs button', 'Roles');
+    await page.see('#list tbody tr', 'MediumVirtual machine2 resources');
+    await page.press('#tabs button', 'VMs');
+    await page.click('#list td', 'web-001');
+    await page.see('#detail dd', 'Executing: Yes');
+    assert.doesNotMatch(await page.evaluate(() => document.querySelector('#detail').innerText), /epoch|S_OK|true|false|null/i);
+    await page.press('#tabs button', 'Properties');
+    await filter(page, 'name=SameSubnetDelay');
+    await page.see('#list td', '1,000 ms');
+
+    await lab.run('fault', 'inject', 'power-off', 'HV03', 'evidence=silent', 'for=1h');
+    await lab.run('time', 'run', '3s');
+    await until('an outage that the cluster has not recorded yet', async () => (await page.evaluate(laneOf, 'web-001')).at(-1).state === 'down');
+    await assertFirstScreen(page);
+    assert.deepEqual(await page.errors(), []);
+  },
+
+  async EveryPageHasTheSharedStyleSheet(lab) {
+    const shared = fs.readFileSync(path.join(__dirname, '../../../node/incident/page/shared.css'), 'utf8');
+    const assertOnlyLayout = (rest) => assert.doesNotMatch(rest, /#[0-9a-f]{3,8}[;\s]|prefers-color-scheme|font-family|system-ui/);
+    await losePower(lab, 3, 6);
+    await lab.accountPage('incident');
+    await lab.run('whatif', 'cluster.yaml', '--page', 'whatif.html');
+    await lab.run('whatif', 'cluster.yaml', '--rolling', '--page', 'night.html').catch(({code}) => assert.equal(code, 1));
+    const sweeper = Object.assign(Object.create(lab), {directory: path.join(lab.folder, 'swept')});
+    await sweeper.run('fault', 'sweep', '--import', 'cluster.yaml', '--kinds', 'migration-fails', '--', process.env.FAILSIM, 'migrate', 'web-001');
+    fs.renameSync(fs.realpathSync(path.join(lab.folder, 'runs/latest')), path.join(lab.folder, 'sweep'));
+    await lab.run('scenario', 'run', SCENARIO, '--report');
+    const page = await pageOf(lab), sheetsOf = () => page.evaluate(() => Promise.all([...document.styleSheets].map(
+        async ({href, ownerNode}) => href ? (await fetch(href)).text() : ownerNode.textContent)));
+    const [first, layout] = await sheetsOf();
+    assert.equal(first, shared);
+    assertOnlyLayout(layout.replaceAll(/#000\d/g, ''));  // Shadows are black in both colour schemes.
+    for (const file of ['account.html', 'whatif.html', 'night.html', 'sweep/report.html', 'sweep/baseline.html', 'runs/latest/report.html']) {
+      await page.visit('file://' + path.join(lab.folder, file));
+      const style = (await sheetsOf()).join('');
+      assert.ok(style.startsWith(shared), file);
+      assertOnlyLayout(style.slice(shared.length));
+    }
+    await page.press('#view-timeline');
+    await until('an outage is painted', () => page.evaluate(downPixelsOf, '#canvas'));
+    assert.deepEqual(await page.errors(), []);
+  },
+
   async ARecordingGoesForwardsAndBack(lab) {
     await lab.up('--record');
     await lab.run('vm', 'create', 'web', '--owner', 'node-1', ...SMALL);
@@ -418,6 +517,7 @@ const tests = {
     const page = await pageOf(lab, (await lab.serve('replay', lab.directory)).link);
     await page.see('#playback button', 'Play');  // it has come to its end
     await page.evaluate(() => { document.querySelector('#incidents').open = true; });
+    await page.press('.planned .fold', '1 planned operation');
     await page.see('#account .incident', 'web');
     await page.see('#migrations', 'web moved to node-2');
     await page.press('#tabs button', 'Roles');

@@ -26,7 +26,7 @@ add_library(whatif STATIC
   rolling/night_as_text.cc
   rolling/night_phrases.cc
   text_lines.cc)
-target_link_libraries(whatif PUBLIC cluster_file history PRIVATE project_options)
+target_link_libraries(whatif PUBLIC cluster_file history PRIVATE incident_page project_options)
 
 # Whether it is right: for the tests and the bench.
 add_library(whatif_trial STATIC EXCLUDE_FROM_ALL trial/drawn_cluster.cc trial/played.cc trial/played_hour.cc

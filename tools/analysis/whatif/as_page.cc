@@ -41,7 +41,7 @@ std::string nodes_table(const Prediction& prediction) {
     rows += element("tr", element("td", html_of(called)) +
                               element("td", std::to_string(state.groups_on(id).size())) +
                               element("td", show_size(used_bytes) + " of " + show_size(bytes)) +
-                              element("td", element("div", bar, "bar")));
+                              element("td", element("div", bar, "meter")));
   }
   return element("h2", "The nodes today") +
          html_table({"Node", "Groups", "Memory", "In use"}, rows);
@@ -68,7 +68,7 @@ std::string pair_grid(const std::vector<const Outcome*>& pairs, const Names& nam
   }
   const std::string head = element("thead", html_row(headings, "th"));
   return element("p", "How many VMs stay down when both nodes are lost.") +
-         element("div", element("table", head + rows, "pairs"), "wide");
+         element("div", element("table", head + rows, "pairs"), "panel scrolls");
 }
 
 // What goes wrong comes first.
@@ -88,7 +88,7 @@ std::string details_of(const Outcome& outcome, const Names& names) {
   return element("details",
                  element("summary", summary) + html_table(group_headings(), rows) +
                      (more == 0 ? "" : element("p", "And " + std::to_string(more) + " more.")),
-                 style_of(outcome));
+                 "card " + std::string(style_of(outcome)));
 }
 
 std::string section_of(const Prediction& prediction, CaseKind kind) {
@@ -119,7 +119,7 @@ std::string change_section(const Answer& answer, const Prediction& changed) {
   return element("h2", "With " + html_of(changes_of(answer.changes))) +
          cards_html(tallies_of(changed)) +
          (rows.empty() ? element("p", "The change makes no difference in any case.")
-                       : "<br>" + html_table(difference_headings(), rows));
+                       : html_table(difference_headings(), rows));
 }
 
 std::string conclusions_html(const Answer& answer) {

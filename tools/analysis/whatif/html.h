@@ -19,7 +19,7 @@ std::string html_row(const std::vector<std::string>& cells, const std::string& t
 std::string html_table(const std::vector<std::string>& headings, const std::string& rows);
 std::string cards_html(const std::vector<Tally>& tallies);
 std::string warnings_html(const std::vector<std::string>& warnings);
-// `title` and `body` are HTML. `more_style` is added to the style sheet that all pages share.
+// `title` and `body` are HTML. `more_style` is added to the shared style sheet.
 std::string html_page(const std::string& title, const std::string& body,
                       std::string_view more_style = "");
 

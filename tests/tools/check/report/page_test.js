@@ -4,6 +4,7 @@
 //   node page_test.js MODEL
 const assert = require('node:assert');
 const fs = require('node:fs');
+const path = require('node:path');
 const vm = require('node:vm');
 
 // A run of two nodes: node-2 dies at 4 s; the run ends at 10 s with a violation without a time.
@@ -21,7 +22,8 @@ const run = {
 
 // Returns a function that evaluates an expression in the page of this run.
 function open(shown) {
-  const page = vm.createContext({MS: 1e6, SECOND: 1e9, document: {getElementById: () => ({textContent: JSON.stringify(shown)})}});
+  const page = vm.createContext({document: {getElementById: () => ({textContent: JSON.stringify(shown)})}});
+  vm.runInContext(fs.readFileSync(path.join(process.argv[2], '../lanes.js'), 'utf8').replaceAll(/^export /gm, ''), page);
   vm.runInContext(fs.readFileSync(process.argv[2], 'utf8'), page);
   return (text) => vm.runInContext(text, page);
 }
@@ -43,7 +45,7 @@ assert.equal(atTheFailover.vms[0].owner.node, 1, 'web has its new owner');
 assert.equal(ask('stateAt(4e9)').nodes[1].process, undefined, 'node-2 is down when it dies');
 
 // What touches the end: the later one holds.
-ask('owners.push({vm: 0, node: 2, epoch: "2.0", from: data.end, to: data.end})');
+ask('owners.push({vm: 0, node: 2, from: data.end, to: data.end})');
 assert.equal(ask('stateAt(data.end)').vms[0].owner.node, 2, 'web has changed its owner at the end');
 
 // A large run opens on what its failure involves: vm-171 failed over from HV11 to HV15.
@@ -69,3 +71,16 @@ const incident = {
 const passed = open({...run, vms, violations: [], moments: [[5e9, 2, 2, -1, 'node-2 is Down.', 9]], account: {now_ms: 3610000, incidents: [incident]}});
 assert.equal(passed('startOfIncident(data.account.incidents[0])'), 4e9);
 assert.deepEqual(passed('lanesFor([]).vms.slice(0, 2)'), [17, 171]);
+
+// The outage of web is drawn over its guest's execution, and the hour by which the clock was advanced does not shift it.
+const outage = {name: 'web', kind: 'Storage', end: 'ended', offset_ms: 2000, duration_ms: 1500, duration: '1.5 s'};
+const stalled = open({
+  ...run, moments: [[5e9, 2, 2, -1, 'node-2 is Down.', 9]],
+  account: {now_ms: 3610000, incidents: [{...incident, affected: [outage, {...outage, end: null, offset_ms: 3605500}]}]},
+});
+stalled('setRun({end: data.end, vms: data.vms, nodeName, faults, owners, executions, phases, outages: outagesOf(0), unknowns: []})');
+assert.deepEqual(stalled('statesOf(0).map(({state, label, from, to}) => `${from / SECOND}-${to / SECOND} ${state}: ${label}`)'), [
+  '1-5 stopped: node-2', '5-6 running: node-1', '6-7.5 down: Down for 1.5 s (Storage)', '7.5-9 running: node-1',
+  '9-9.5 migrating: node-1 → node-2, Data Transfer', '9.5-10 down: Still down (Storage)',
+]);
+assert.equal(stalled('stateAt(7e9).vms[0].outage.text'), 'Down for 1.5 s (Storage)');

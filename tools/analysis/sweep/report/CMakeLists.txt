@@ -1,10 +1,8 @@
-# Every page of a sweep contains these style sheets.
-set(styles ${PROJECT_SOURCE_DIR}/node/incident/page/colours.css ${CMAKE_CURRENT_SOURCE_DIR}/page.css)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/style.cc)
 add_custom_command(
   OUTPUT ${embedded}
-  COMMAND ${CMAKE_COMMAND} "-DSTYLES=${styles}" -DOUT=${embedded} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
-  DEPENDS ${styles} embed.cmake
+  COMMAND ${CMAKE_COMMAND} -DOUT=${embedded} -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
+  DEPENDS page.css embed.cmake
   VERBATIM)
 
 add_library(sweep_style STATIC ${embedded})

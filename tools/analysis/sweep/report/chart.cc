@@ -81,8 +81,10 @@ std::string track_markup(const Lane& lane, const TimeAxis& axis, std::int64_t be
     const std::string tooltip = (bar.tooltip.empty() ? bar.label : bar.tooltip) + ", at " +
                                 offset_text(from - began_ns) +
                                 (length <= 0 ? "" : " for " + incident::span_text(length));
+    const std::string label =
+        right - left < kNarrowestLabel ? "" : text_element("span", "", bar.label);
     bars +=
-        element("span", bar.style, right - left < kNarrowestLabel ? "" : escaped(bar.label),
+        element("span", bar.style, label,
                 attribute("style", "left:" + percent(left) + ";width:" + percent(right - left)) +
                     attribute("title", tooltip));
   }
@@ -100,7 +102,7 @@ std::string chart_markup(const Chart& chart) {
   for (const std::int64_t time : axis.ticks())
     ticks += element("span", "", offset_text(time - chart.began_ns), left_at(time));
   std::string body =
-      element("div", "axis", ticks) + element("div", "lane aside", "minutes:seconds");
+      element("div", "axis", ticks) + element("div", "lane small", "minutes:seconds");
   std::string group;
   for (const Lane& lane : chart.lanes) {
     if (lane.group != group) body += text_element("b", "", lane.group);

@@ -1,9 +1,5 @@
-# Writes the style sheets into a source file: cmake -DSTYLES=<list> -DOUT=<file> -P embed.cmake
-set(style "")
-foreach(file ${STYLES})
-  file(READ ${file} text)
-  string(APPEND style "${text}")
-endforeach()
+# Writes page.css into a source file: cmake -DOUT=<file> -P embed.cmake
+file(READ ${CMAKE_CURRENT_LIST_DIR}/page.css style)
 file(WRITE ${OUT} "// Generated from tools/analysis/sweep/report/page.css.
 #include \"tools/analysis/sweep/report/style.h\"
 

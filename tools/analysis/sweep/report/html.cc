@@ -2,6 +2,7 @@
 
 #include "cluster/base/unicode.h"
 #include "node/base/markup.h"
+#include "node/incident/page/files.h"
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/analysis/sweep/report/style.h"
 
@@ -41,15 +42,16 @@ std::string disclosure(std::string_view summary, std::string_view markup, bool i
 std::string document(std::string_view title, std::string_view markup) {
   return "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\">"
          "<meta name=\"viewport\" content=\"width=device-width\">" +
-         text_element("title", "", title) + element("style", "", kStyle) +
-         element("main", "", markup) + "</html>\n";
+         text_element("title", "", title) +
+         element("style", "", std::string(incident::kSharedStyle).append(kStyle)) +
+         element("main", "document", markup) + "</html>\n";
 }
 
 std::string card(std::string_view style, std::string_view badge, std::string_view heading,
                  std::string_view markup) {
   return element(
              "section", std::string("card ").append(style),
-             element("p", "heading", text_element("span", "badge", badge) + " " + escaped(heading))
+             element("p", "heading", text_element("span", "tag", badge) + " " + escaped(heading))
                  .append(markup)) +
          "\n";
 }
@@ -69,7 +71,7 @@ std::string note_cards(const std::vector<std::string>& notes) {
   for (const std::string& note : notes) {
     cards += note.starts_with(wording::kWarningLabel)
                  ? card("warning", "warning", note.substr(wording::kWarningLabel.size()), "")
-                 : text_element("p", "aside", note);
+                 : text_element("p", "small", note);
   }
   return cards;
 }

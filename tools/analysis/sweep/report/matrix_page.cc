@@ -69,7 +69,7 @@ class MatrixPage {
     } else if (run.at("at") == "read") {
       const wording::Detail line = wording::origin_details("", origin).front();
       at_reads_[{number_at(origin, "line"),
-                 escaped(line.text) + " " + text_element("code", "aside", line.code)}] += mark;
+                 escaped(line.text) + " " + text_element("code", "small", line.code)}] += mark;
     } else if (const auto row = cells_.find(name.substr(0, name.find(':')));
                row != cells_.end() && std::ranges::count(sweep_faults(), kind, &SweepFault::name)) {
       row->second[kind] += mark;
@@ -91,7 +91,7 @@ class MatrixPage {
                            element("span", "mark " + std::string(look.name), look.symbol) + " " +
                            escaped(look.words));
     }
-    return element("ul", "outcomes", tiles);
+    return element("ul", "totals", tiles);
   }
 
   std::string summary() const {
@@ -130,9 +130,9 @@ class MatrixPage {
     const wording::Look& look = wording::look_of(first);
     const json::value& problem = first.at("problems").at(0);
     const std::string place = wording::place_text(first.at("origin"));
-    const std::string heading = text_element("span", "badge", look.words) + " " +
+    const std::string heading = text_element("span", "tag", look.words) + " " +
                                 escaped(wording::brief_problem(problem)) + " " +
-                                text_element("span", "aside",
+                                text_element("span", "small",
                                              incident::counted(finding.size(), "run") +
                                                  (place.empty() ? "" : ", " + place));
     return element("details", "card " + std::string(look.name),
@@ -164,7 +164,7 @@ class MatrixPage {
       std::string row =
           element("th", "",
                   escaped(numbers[name] + text_at(action, "title")) + " " +
-                      text_element("span", "aside", wording::place_text(action.at("origin"))));
+                      text_element("span", "small", wording::place_text(action.at("origin"))));
       const std::map<std::string, std::string>& marks = cells_.at(name);
       for (const std::string& kind : kinds_)
         row += element("td", "", marks.contains(kind) ? marks.at(kind) : "");
@@ -175,7 +175,7 @@ class MatrixPage {
                    element("table", "matrix",
                            element("thead", "", element("tr", "", head)) +
                                element("tbody", "", rows))) +
-           element("p", "aside",
+           element("p", "small",
                    "Each mark opens a run. An empty cell was not run: the fault does not apply "
                    "there, or the case was left out.");
   }

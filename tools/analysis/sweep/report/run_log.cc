@@ -37,7 +37,7 @@ class RunLog {
     return element("div", "panel", element("table", "log", rows_)) +
            (reads <= kReadsShown
                 ? ""
-                : element("p", "aside",
+                : element("p", "small",
                           "Only the first " + std::to_string(kReadsShown) + " reads are listed."));
   }
 

@@ -82,7 +82,7 @@ std::string account_markup(const RunView& view, const incident::Account& account
   }
   std::string body = text_element("p", "", headline);
   for (const incident::Incident* one : shown) body += incident_markup(view, *one);
-  for (const std::string& note : account.notes) body += text_element("p", "aside", note);
+  for (const std::string& note : account.notes) body += text_element("p", "small", note);
   return body;
 }
 
@@ -115,9 +115,10 @@ std::string run_sections(const std::vector<const Run*>& runs, const SourceLines&
     const RunView view(*run, sources);
     const std::string which = run == runs.front() ? "" : " in the second run";
     body += element("h2", "", "Timeline" + which) + chart_markup(chart_of(view, blamed));
-    body += element("p", "aside",
-                    "Long waits are drawn shorter. Changes are blue, reads are grey, and errors "
-                    "are red. The program ended at the dashed line. Point at a bar for details.");
+    body += element("p", "small",
+                    "Long waits are drawn shorter. Changes are blue, reads are grey, errors "
+                    "are red, and outages are striped. The program ended at the dashed line. Point "
+                    "at a bar for details.");
     body += timeline_caveats(*run);
     body += output_section("Output" + which, run->program, run->began_ns);
     if (run->other_copy)

@@ -1,4 +1,4 @@
-// The style sheet of a sweep's pages. CMake generates it from page.css and the dashboard's colours.
+// The layout that a sweep's pages add to the shared style sheet. CMake generates it from page.css.
 #pragma once
 
 #include <string_view>

@@ -9,20 +9,12 @@ namespace failsim::whatif {
 namespace {
 
 constexpr std::string_view kTimelineStyle = R"(
-.timeline { display: grid; grid-template-columns: fit-content(11rem) 1fr; gap: 4px .7rem;
-  align-items: center; font-size: .85rem; min-width: 36rem; padding-right: 1.5rem; }
-.timeline > span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.timeline > b { grid-column: 1 / -1; margin-top: .6rem; color: var(--soft); }
-.lane, .axis { position: relative; height: 1.4rem; }
-.lane { background: linear-gradient(to right, var(--line) 1px, #f5f6f8 1px) 0 0 / var(--tick) 100%; }
-.lane i { position: absolute; top: 0; bottom: 0; min-width: 3px; background: var(--mark); }
-.lane i.repair { top: 62%; }
-.axis span { position: absolute; transform: translateX(-50%); color: var(--soft); }
-.drain { --mark: #3f68a8; } .reboot { --mark: #252c37; } .failback { --mark: #a3c0e8; }
-.repair { --mark: #16917f; } .standing { --mark: #e8b39b; }
-.legend { font-size: .85rem; } .legend span { margin-right: 1.1rem; white-space: nowrap; }
-.legend i { display: inline-block; width: .8rem; height: .8rem; margin-right: .35rem;
-  vertical-align: -1px; background: var(--mark); }
+.timeline { --label: 11rem; min-width: 36rem; padding-right: 1.5rem; }
+.timeline > b { display: block; margin-top: .6rem; }
+.lane > span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.track > .repair { top: 13px; height: 7px; }
+i.failback { border: 1px solid var(--mark); background: var(--soft); }
+i.standing { background: var(--down-stripe); }
 )";
 
 class Timeline {
@@ -38,8 +30,11 @@ class Timeline {
   std::string bar(Duration start, Duration end, std::string_view style,
                   const std::string& text) const;
   static std::string lane(const std::string& label, const std::string& bars) {
-    return bars.empty() ? ""
-                        : element("span", html_of(label)) + element("div", bars, "lane") + "\n";
+    return bars.empty()
+               ? ""
+               : element("div", element("span", html_of(label)) + element("div", bars, "track"),
+                         "lane gridded") +
+                     "\n";
   }
   Duration tick() const;
   std::string node_lanes() const;
@@ -101,7 +96,7 @@ std::string Timeline::group_lanes() const {
   std::string others;
   for (const Interruption& one : night_.interruptions) {
     const bool has_lane = bars.size() < kMostLanes || bars.contains(one.group);
-    (has_lane ? bars[one.group] : others) += bar(one.start, one.end.value_or(night_.total), "stuck",
+    (has_lane ? bars[one.group] : others) += bar(one.start, one.end.value_or(night_.total), "down",
                                                  one.group + ", " + description_of(one));
   }
   std::string lanes = bars.empty() ? "" : element("b", "Interrupted");
@@ -118,11 +113,12 @@ std::string Timeline::html() const {
   for (const NightPhase& phase : night_.patches.front().phases)
     legend += element("span", element("i", "", name(phase.kind)).append(name(phase.kind)));
   return element("h2", "Timeline") + element("p", legend, "legend") +
-         element("div",
-                 R"(<div class="timeline" style="--tick:)" + percent(tick()) + "\"><span></span>" +
-                     element("div", ticks, "axis") + node_lanes() + risk_lanes() + group_lanes() +
-                     "</div>",
-                 "wide");
+         element(
+             "div",
+             R"(<div class="timeline" style="--tick:)" + percent(tick()) + "\">" +
+                 element("div", "<span></span>" + element("div", ticks, "track"), "lane ticks") +
+                 node_lanes() + risk_lanes() + group_lanes() + "</div>",
+             "panel scrolls");
 }
 
 }  // namespace

@@ -15,7 +15,8 @@ function chooseLanes() {
   lanes = lanesFor(view.filter);
   const ofLanes = (spans) => spans.filter(({vm}) => lanes.vms.includes(vm)).map((span) => ({...span, vm: lanes.vms.indexOf(span.vm)}));
   setRun({end: data.end, nodes: lanes.nodes, vms: lanes.vms.map((vm) => data.vms[vm]), nodeName, processes, leaders, faults,
-          owners: ofLanes(owners), executions: ofLanes(executions), phases: ofLanes(phases), rounds: ofLanes(rounds)});
+          owners: ofLanes(owners), executions: ofLanes(executions), phases: ofLanes(phases), rounds: ofLanes(rounds),
+          outages: ofLanes(lanes.vms.flatMap(outagesOf)), unknowns: []});
   byId('lanes-note').textContent = !isLarge ? '' : 'The lanes show ' + lanes.nodes.length + ' of ' + data.nodes.length + ' nodes and ' +
       lanes.vms.length + ' of ' + data.vms.length + ' VMs. Type a name into the filter to see others.';
 }
@@ -121,7 +122,7 @@ function drawOverview() {
   pen.fillStyle = colours['fault-soft'];
   for (const fault of faults) pen.fillRect(x(fault.from), 13, Math.max(1, x(fault.to) - x(fault.from)), 8);
   for (const phase of phases) {
-    pen.fillStyle = phaseColour(phase.phase);
+    pen.fillStyle = colours.move;
     pen.fillRect(x(phase.from), 22, Math.max(1, x(phase.to) - x(phase.from)), 3);
   }
   for (const process of processes) {

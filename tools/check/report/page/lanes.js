@@ -1,10 +1,13 @@
 // The timeline of the report and of the dashboard: lanes of nodes, lanes of VMs, faults as bands.
+// A bar's colour and pattern show a state, and its label names the node.
 // Times are nanoseconds; a VM is its place in `vms`.
 
 /**
  * @typedef {CanvasRenderingContext2D} Pen
  * @typedef {{from: number, to: number}} Span
- * @typedef {Span & {vm: number, node: number, epoch?: string}} Stay
+ * @typedef {Span & {vm: number, node: number}} Stay
+ * @typedef {Span & {vm: number, text: string}} Outage
+ * @typedef {Span & {state: keyof STATES, label: string}} StateSpan
  * @typedef {Span & {vm: number, job: number, source: number, target: number, phase: number, next: number}} Phase
  * @typedef {Span & {text: string, nodes: number[]}} FaultSpan
  * @typedef {FaultSpan & {row: number, next?: Span}} Band
@@ -12,27 +15,30 @@
  *   timeText?: (time: number) => string, processes: (Span & {node: number, frozen?: number})[],
  *   leaders: (Span & {node: number, term?: number})[], owners: Stay[], executions: Stay[], phases: Phase[],
  *   rounds: {vm: number, job: number, round: number, at: number, sent: number, dirty: number}[],
- *   faults: FaultSpan[]}} Run
+ *   faults: FaultSpan[], outages: Outage[], unknowns: (Span & {vm?: number, node?: number})[]}} Run
  */
 
 export const MS = 1e6, SECOND = 1e9;
 export const PHASES = ['No Migration', 'Setup', 'Data Transfer', 'Move', 'Canceled', 'Failure'];
-const NODE_COLOURS = ['#4c7fb3', '#d98b3a', '#569c6c', '#b07aa8', '#a07a5f', '#3d9aa6', '#8d9140',
-                      '#c46a77', '#6b74b8', '#7a9a8c'];
-const LEAST_LABELS = 118, FONT = '11px system-ui, "DejaVu Sans", sans-serif';
+/** The legend. Each key is also a class of the shared style sheet. */
+export const STATES = {running: 'Running', migrating: 'Migrating', down: 'Down', stopped: 'Not running', unknown: 'Unknown'};
+const LEAST_LABELS = 84, FONT = '11px system-ui, "DejaVu Sans", sans-serif';
 export let LABELS = LEAST_LABELS;  // width of the column of names
 const AXIS = 26;           // height of the time axis
 const FAULT_ROW = 17, FAULT_ROWS_MOST = 5;
 const FAULTS_TOP = AXIS;
+const VM_LANE = 26, VM_BAR = 20, NARROWEST_OUTAGE = 3;
 
 export const view = {from: 0, to: SECOND, filter: /** @type {string[]} */ ([])};
 /** @type {Run} */
 let run;
 /** @type {Band[]} */
 let bands = [];
+/** @type {StateSpan[][]} */
+let vmStates = [];
 /** @type {Record<string, string>} */
 export let colours = {};
-let width = 0, height = 0, faultRows = 0, nodesTop = 0, guestRow = 0, nodeLane = 0, vmLane = 0, vmsTop = 0;
+let width = 0, height = 0, faultRows = 0, nodesTop = 0, guestRow = 0, nodeLane = 0, vmsTop = 0;
 
 export function readColours() {
   const style = getComputedStyle(document.documentElement);
@@ -40,9 +46,6 @@ export function readColours() {
     get: (known, /** @type {string} */ name) => known[name] ??= style.getPropertyValue('--' + name).trim(),
   });
 }
-
-/** @param {number} node */
-export const nodeColour = (node) => NODE_COLOURS[Math.max(0, node - 1) % NODE_COLOURS.length];
 
 /** @param {number} bytes */
 export function bytesText(bytes) {
@@ -52,10 +55,43 @@ export function bytesText(bytes) {
   return (unit === 0 || bytes >= 100 ? bytes.toFixed(0) : bytes.toFixed(1)) + ' ' + units[unit];
 }
 
+/** @param {Span} one @param {Span} other */
+const byStart = (one, other) => one.from - other.from;
+
+/** Returns the spans of both lists in order, without those parts of the lower spans that an upper span covers.
+ * @param {StateSpan[]} lower in order @param {StateSpan[]} upper */
+function overlaid(lower, upper) {
+  const covers = [...upper].sort(byStart), all = [...covers];
+  let first = 0;
+  for (const span of lower) {
+    let {from} = span;
+    while (covers[first]?.to <= from) ++first;
+    for (let i = first; covers[i]?.from < span.to; ++i) {
+      if (covers[i].from > from) all.push({...span, from, to: covers[i].from});
+      from = Math.max(from, covers[i].to);
+    }
+    if (from < span.to) all.push({...span, from});
+  }
+  return all.sort(byStart);
+}
+
+/** Returns what a VM's lane shows. An outage hides every other state.
+ * @param {number} vm */
+export function statesOf(vm) {
+  /** @template {Span & {vm?: number}} T @param {T[]} spans @param {keyof STATES} state @param {(span: T) => string} labelOf */
+  const layer = (spans, state, labelOf) => spans.filter((span) => span.vm === vm).map((span) => ({from: span.from, to: span.to, state, label: labelOf(span)}));
+  return [
+    layer(run.owners, 'stopped', ({node}) => run.nodeName(node)), layer(run.executions, 'running', ({node}) => run.nodeName(node)),
+    layer(run.phases, 'migrating', (phase) => `${wayOf(phase)}, ${PHASES[phase.phase]}`), layer(run.unknowns, 'unknown', () => STATES.unknown),
+    layer(run.outages, 'down', (outage) => outage.text),
+  ].reduce(overlaid, []);
+}
+
 /** Overlapping faults lie below each other; each takes `leastSpan`, for its name.
  * @param {Run} shown */
 export function setRun(shown, leastSpan = shown.end * .08) {
   run = shown;
+  vmStates = run.vms.map((_, vm) => statesOf(vm));
   bands = run.faults.map((fault) => ({...fault, row: 0}));
   const ends = /** @type {number[]} */ ([]), last = /** @type {Band[]} */ ([]);
   for (const fault of bands) {
@@ -78,7 +114,7 @@ export function drawLanes(target, available = 0) {
   const pen = sized(target, Math.max(height, available));
   pen.font = FONT;
   const widest = Math.max(0, ...[...run.nodes.map(run.nodeName), ...run.vms].map((name) => pen.measureText(name).width));
-  LABELS = Math.ceil(Math.max(LEAST_LABELS, Math.min(widest + 35, width / 3)));
+  LABELS = Math.ceil(Math.max(LEAST_LABELS, Math.min(widest + 20, width / 3)));
   drawAxis(pen);
   drawNodes(pen);
   drawVms(pen);
@@ -92,13 +128,12 @@ export function drawLanes(target, available = 0) {
  * @param {number} available */
 function layOut(available) {
   const nodes = Math.max(1, run.nodes.length), vms = Math.max(1, run.vms.length);
-  const spare = available - nodesTop - 24 - nodes * 30 - vms * 50;
-  const perGuest = spare > 0 ? spare / (nodes * vms + vms) : 0;
+  const spare = available - nodesTop - 24 - nodes * 30 - vms * VM_LANE;
+  const perGuest = spare > 0 ? spare / (nodes * vms) : 0;
   guestRow = available && Math.round(Math.max(5, Math.min(17, perGuest)));
-  nodeLane = 26 + guestRow * vms;
-  vmLane = Math.round(Math.max(50, Math.min(66, (available - nodesTop - 24 - nodes * nodeLane) / vms)));
-  vmsTop = nodesTop + nodes * nodeLane + 14;
-  height = vmsTop + run.vms.length * vmLane + 6;
+  nodeLane = (guestRow ? 26 : 22) + guestRow * vms;
+  vmsTop = nodesTop + nodes * nodeLane + 8;
+  height = vmsTop + run.vms.length * VM_LANE + 6;
 }
 
 /** When a node was concerned by any fault: overlapping ones are one span, so that shades do not add.
@@ -122,7 +157,7 @@ const nodeMiddle = (node) => nodeTop(node) + 11;
 /** @param {number} node @param {number} vm */
 const guestTop = (node, vm) => nodeTop(node) + 21 + vm * guestRow;
 /** @param {number} vm */
-const vmTop = (vm) => vmsTop + vm * vmLane;
+const vmTop = (vm) => vmsTop + vm * VM_LANE;
 
 /** @param {number} time */
 export const xOf = (time) => LABELS + (time - view.from) / (view.to - view.from) * (width - LABELS);
@@ -153,8 +188,8 @@ function sized(target, height) {
 
 // Bars that would fall on the same pixels are drawn once.
 /** @template {Span} T @param {Pen} pen @param {T[]} spans @param {(span: T) => number} top @param {number} height
- * @param {(span: T) => string} colourOf @param {?(span: T) => string} [labelOf] */
-function bars(pen, spans, top, height, colourOf, labelOf, ink = '#fff') {
+ * @param {string} colour @param {?(span: T) => string} [labelOf] */
+function bars(pen, spans, top, height, colour, labelOf, ink = colours.ink) {
   const filled = new Map();
   for (const span of spans) {
     if (span.to < view.from || span.from > view.to) continue;
@@ -163,7 +198,7 @@ function bars(pen, spans, top, height, colourOf, labelOf, ink = '#fff') {
     const right = Math.min(width, xOf(span.to));
     if (right <= (filled.get(y) ?? 0)) continue;
     const wide = Math.max(1, right - left);
-    pen.fillStyle = colourOf(span);
+    pen.fillStyle = colour;
     pen.fillRect(left, y, wide, height);
     filled.set(y, left + wide);
     const label = labelOf && wide > 34 ? labelOf(span) : '';
@@ -219,92 +254,100 @@ function drawAxis(pen) {
   }
 }
 
-/** @param {Pen} pen @param {number} left @param {number} top @param {number} wide
- * @param {number} height @param {string} colour */
-function hatch(pen, left, top, wide, height, colour) {
+/** A `slant` of 0 draws upright stripes.
+ * @param {Pen} pen @param {number} left @param {number} top @param {number} wide @param {number} height @param {string} colour */
+function hatch(pen, left, top, wide, height, colour, slant = height) {
   pen.save();
   pen.beginPath();
   pen.rect(left, top, wide, height);
   pen.clip();
   pen.strokeStyle = colour;
-  pen.lineWidth = 1;
+  pen.lineWidth = slant ? 1.5 : 1;
   pen.beginPath();
   for (let x = left - height - (left % 7); x < left + wide; x += 7) {
     pen.moveTo(x, top + height);
-    pen.lineTo(x + height, top);
+    pen.lineTo(x + slant, top);
   }
   pen.stroke();
   pen.restore();
 }
 
+/** A narrow bar drops the details of its label. It keeps the end of a node's name, where long names differ.
+ * @param {Pen} pen @param {keyof STATES} state @param {string} label @param {number} most */
+function fittedLabel(pen, state, label, most) {
+  const fits = (/** @type {string} */ words) => pen.measureText(words).width <= most, brief = label.split(/ \(|, /)[0];
+  const choices = state === 'down' || state === 'unknown' ? [STATES[state]] : [...brief].map((_, i) => '\u2026' + brief.slice(i + 1));
+  return [label, brief, ...choices].find(fits) ?? '';
+}
+
+/** Outages are drawn last and have a least width, so that a short one stays visible.
+ * @param {Pen} pen @param {StateSpan[]} spans in order @param {number} top @param {number} height */
+function drawStates(pen, spans, top, height) {
+  const fills = {running: colours.running, migrating: colours.move, down: colours.down, stopped: colours.panel, unknown: colours.lane};
+  for (const isDown of [false, true]) {
+    let filled = 0;
+    for (const {state, label, from, to} of spans) {
+      if (isDown !== (state === 'down') || to < view.from || from > view.to) continue;
+      const least = isDown ? NARROWEST_OUTAGE : 1, left = Math.min(width - least, Math.max(LABELS, xOf(from))), right = Math.min(width, xOf(to));
+      if (right <= filled) continue;
+      const wide = Math.max(least, right - left), indent = isDown ? 11 : 7;
+      filled = left + wide;
+      pen.fillStyle = fills[state];
+      pen.fillRect(left, top, wide, height);
+      pen.strokeStyle = colours.faint;
+      if (state === 'stopped') pen.strokeRect(left + .5, top + .5, wide - 1, height - 1);
+      if (state === 'unknown') hatch(pen, left, top, wide, height, colours.faint, 0);
+      if (isDown && wide > 2 * NARROWEST_OUTAGE) hatch(pen, left, top, wide, height, colours['down-stripe']);
+      if (wide < 34 + 2 * indent) continue;
+      const most = wide - 2 * indent, words = fittedLabel(pen, state, label, most);
+      pen.fillRect(left + indent - 3, top + height / 2 - 6, Math.min(most, pen.measureText(words).width) + 6, 12);
+      text(pen, words, left + indent, top + height / 2, most, isDown || state === 'migrating' ? colours.panel : colours.ink);
+    }
+  }
+}
+
+/** A node is down between its processes. Before its first process, it was not yet a member.
+ * @param {number} node */
+function absencesOf(node) {
+  const processes = run.processes.filter((process) => process.node === node);
+  /** @param {keyof STATES} state @returns {(span: Span) => StateSpan} */
+  const as = (state) => ({from, to}) => ({from, to, state, label: STATES[state]});
+  return [[{from: processes[0]?.from ?? 0, to: run.end}].map(as('down')), processes.map(as('running')),
+    run.unknowns.filter((span) => span.node === node).map(as('unknown'))].reduce(overlaid).filter(({state}) => state !== 'running');
+}
+
 /** @param {Pen} pen */
 function drawNodes(pen) {
   run.nodes.forEach((node) => {
-    const y = nodeTop(node), alpha = isPale(run.nodeName(node), run.nodes.map(run.nodeName)) ? .3 : 1;
-    pen.globalAlpha = alpha;
-    // Down is an empty lane with a dashed line; what runs lies on a ground of its own.
-    pen.strokeStyle = colours.faint;
-    pen.lineWidth = 1;
-    pen.setLineDash([2, 4]);
-    pen.beginPath();
-    pen.moveTo(LABELS, nodeMiddle(node) + .5);
-    pen.lineTo(width, nodeMiddle(node) + .5);
-    pen.stroke();
-    pen.setLineDash([]);
-    for (const {from, to} of faultySpans(node)) {
-      if (to < view.from || from > view.to) continue;
-      const left = Math.max(LABELS, xOf(from));
-      pen.fillStyle = colours['fault-soft'];
-      pen.fillRect(left, y + 1, Math.max(1, Math.min(width, xOf(to)) - left), nodeLane - 2);
-    }
-    for (const process of run.processes) {
-      if (process.node !== node || process.to < view.from || process.from > view.to) continue;
-      const left = Math.max(LABELS, xOf(process.from));
-      const wide = Math.max(1, Math.min(width, xOf(process.to)) - left);
-      pen.fillStyle = colours.lane;
-      pen.globalAlpha *= .55;
-      pen.fillRect(left, y + 3, wide, nodeLane - 6);
-      pen.globalAlpha = alpha;
-      if (process.frozen) hatch(pen, left, y + 3, wide, nodeLane - 6, colours.frozen);
-      pen.fillStyle = nodeColour(node);
-      pen.fillRect(left, nodeMiddle(node) - .5, wide, process.frozen ? 1 : 2);
-    }
-    bars(pen, run.leaders.filter((leader) => leader.node === node), () => y + 4, 14, () => colours.leader,
-         (leader) => leader.term ? 'leader, term ' + leader.term : 'leader', '#2e2203');
+    const y = nodeTop(node), processes = run.processes.filter((process) => process.node === node);
+    pen.globalAlpha = isPale(run.nodeName(node), run.nodes.map(run.nodeName)) ? .3 : 1;
+    bars(pen, faultySpans(node), () => y + 1, nodeLane - 2, colours['fault-soft']);
+    bars(pen, processes, () => nodeMiddle(node) - 1, 2, colours.faint);
+    bars(pen, run.leaders.filter((leader) => leader.node === node), () => y + 4, 14, colours.leader,
+         (leader) => leader.term ? 'leader, term ' + leader.term : 'leader', colours['on-leader']);
+    bars(pen, processes.filter(({frozen}) => frozen), () => y + 4, 14, colours.frozen, () => 'frozen', colours['on-leader']);
+    drawStates(pen, absencesOf(node), y + 4, 14);
     bars(pen, run.executions.filter((execution) => guestRow > 0 && execution.node === node),
-         (execution) => guestTop(node, execution.vm), guestRow - 2, () => nodeColour(node),
+         (execution) => guestTop(node, execution.vm), guestRow - 2, colours.line,
          guestRow >= 13 ? (execution) => run.vms[execution.vm] : null);
     pen.globalAlpha = 1;
   });
 }
 
 /** @param {Phase} phase */
-const wayOf = (phase) => run.nodeName(phase.source) + ' \u2192 ' + (phase.target ? run.nodeName(phase.target) : '?');
-
-/** @param {number} phase */
-function phaseColour(phase) {
-  return phase === 1 ? colours.setup : phase === 2 ? colours.data : colours.move;
-}
+const wayOf = (phase) => phase.target ? run.nodeName(phase.source) + ' \u2192 ' + run.nodeName(phase.target) : run.nodeName(phase.source);
 
 /** @param {Pen} pen */
 function drawVms(pen) {
   run.vms.forEach((name, vm) => {
     const y = vmTop(vm);
     pen.globalAlpha = isPale(name, run.vms) ? .3 : 1;
-    pen.fillStyle = vm % 2 ? colours['lane-other'] : colours.lane;
-    pen.fillRect(LABELS, y + 1, width - LABELS, vmLane - 2);
-    bars(pen, run.owners.filter((owner) => owner.vm === vm), () => y + 5, 15,
-         (owner) => nodeColour(owner.node),
-         (owner) => run.nodeName(owner.node) + (owner.epoch ? '  epoch ' + owner.epoch : ''));
-    // Where it executes, not only who may: a gap is an outage.
-    bars(pen, run.executions.filter((execution) => execution.vm === vm), () => y + 23, 5,
-         (execution) => nodeColour(execution.node));
-    bars(pen, run.phases.filter((phase) => phase.vm === vm), () => y + 33, 13,
-         (phase) => phaseColour(phase.phase),
-         (phase) => PHASES[phase.phase] +
-             (phase.phase === 1 ? ' ' + wayOf(phase) : ''));
+    drawStates(pen, vmStates[vm], y + 3, VM_BAR);
     drawRounds(pen, vm, y);
-    drawEnds(pen, vm, y);
+    // A cross ends a migration that failed or was canceled.
+    for (const {to} of run.phases.filter((phase) => phase.vm === vm && phase.next > 3 && xOf(phase.to) > LABELS)) {
+      text(pen, '\u2715', xOf(to) - 1, y + VM_LANE / 2, Infinity, colours.panel, 'right');
+    }
     pen.globalAlpha = 1;
   });
 }
@@ -318,30 +361,7 @@ function drawRounds(pen, vm, y) {
     if (x - last < 3) continue;
     last = x;
     pen.fillStyle = colours.panel;
-    pen.fillRect(Math.round(x), y + 33, 1, 13);
-  }
-}
-
-// How a migration ended: completed, canceled or failed.
-/** @param {Pen} pen @param {number} vm @param {number} y */
-function drawEnds(pen, vm, y) {
-  for (const phase of run.phases) {
-    if (phase.vm !== vm || phase.next >= 1 && phase.next <= 3) continue;
-    if (phase.to < view.from || phase.to > view.to || phase.to >= run.end) continue;
-    const x = xOf(phase.to), middle = y + 39;
-    pen.strokeStyle = phase.next === 0 ? colours.good : phase.next === 4 ? colours.muted : colours.violation;
-    pen.lineWidth = 2;
-    pen.beginPath();
-    if (phase.next === 0) {
-      pen.moveTo(x + 3, middle); pen.lineTo(x + 6, middle + 3); pen.lineTo(x + 11, middle - 4);
-    } else if (phase.next === 4) {
-      pen.moveTo(x + 3, middle); pen.lineTo(x + 11, middle);
-    } else {
-      pen.moveTo(x + 4, middle - 3); pen.lineTo(x + 10, middle + 3);
-      pen.moveTo(x + 10, middle - 3); pen.lineTo(x + 4, middle + 3);
-    }
-    pen.stroke();
-    pen.lineWidth = 1;
+    pen.fillRect(Math.round(x), y + VM_BAR - 1, 1, 4);
   }
 }
 
@@ -373,16 +393,8 @@ export function drawNames(pen) {
   pen.fillStyle = colours.line;
   pen.fillRect(LABELS - 1, 0, 1, pen.canvas.height);
   if (faultRows) text(pen, 'faults', 14, FAULTS_TOP + 7, Infinity, colours.fault);
-  for (const node of run.nodes) {
-    pen.fillStyle = nodeColour(node);
-    pen.fillRect(14, nodeMiddle(node) - 4, 8, 8);
-    drawName(pen, run.nodeName(node), 29, nodeMiddle(node), isPale(run.nodeName(node), run.nodes.map(run.nodeName)));
-  }
-  run.vms.forEach((name, vm) => {
-    drawName(pen, name, 14, vmTop(vm) + 12, isPale(name, run.vms));
-    text(pen, 'executes', 22, vmTop(vm) + 26, LABELS - 20, colours.faint);
-    text(pen, 'migration', 22, vmTop(vm) + 39, LABELS - 20, colours.faint);
-  });
+  for (const node of run.nodes) drawName(pen, run.nodeName(node), 14, nodeMiddle(node), isPale(run.nodeName(node), run.nodes.map(run.nodeName)));
+  run.vms.forEach((name, vm) => drawName(pen, name, 14, vmTop(vm) + VM_LANE / 2, isPale(name, run.vms)));
 }
 
 /** @param {Span} span */
@@ -396,17 +408,31 @@ export function tipAt(x, y) {
     const fault = bands.find((one) => covering(one) && Math.floor((y - FAULTS_TOP) / FAULT_ROW) === one.row);
     return fault && fault.text + '\nfor ' + lasted(fault);
   }
-  const vm = Math.floor((y - vmsTop) / vmLane);
-  if (vm < 0 || vm >= run.vms.length) return null;
-  const depth = y - vmTop(vm);
-  if (depth > 31) {
-    const phase = run.phases.find((one) => one.vm === vm && covering(one));
-    const round = phase && run.rounds.filter((one) => one.job === phase.job && one.at <= time).pop();
-    return phase && PHASES[phase.phase] + ' of job ' + phase.job + ', ' + wayOf(phase) +
-        '\nfor ' + lasted(phase) + (phase.next > 3 ? ', then ' + PHASES[phase.next] : '') +
-        (round ? '\nround ' + (round.round + 1) + ' sent ' + bytesText(round.sent) + ', ' + bytesText(round.dirty) + ' dirty' : '');
+  const vm = Math.floor((y - vmsTop) / VM_LANE);
+  const outage = vmStates[vm]?.find(({state, from, to}) => state === 'down' && xOf(from) - NARROWEST_OUTAGE <= x && x <= xOf(to) + NARROWEST_OUTAGE);
+  if (outage) return outage.label;
+  const span = vmStates[vm]?.find(covering);
+  if (!span || span.state === 'unknown') return span?.label;
+  const phase = run.phases.find((one) => one.vm === vm && covering(one));
+  if (!phase) return `${STATES[span.state]} on ${span.label}\nfor ${lasted(span)}`;
+  const round = run.rounds.filter((one) => one.job === phase.job && one.at <= time).pop();
+  return `${STATES.migrating} ${span.label}\nfor ${lasted(phase)}` + (phase.next > 3 ? ', then ' + PHASES[phase.next] : '') +
+      (round ? `\nround ${round.round + 1} sent ${bytesText(round.sent)}, ${bytesText(round.dirty)} dirty` : '');
+}
+
+/** Returns the outages of one VM from an account (node/incident/render.h), with times in milliseconds on its clock.
+ * @param {{incidents: {start_ms: number, affected: {name: string, kind: string, end: ?string, offset_ms: number,
+ *   duration_ms: number, duration: string, is_estimate: boolean}[]}[]}} account @param {string} name */
+export const outagesIn = ({incidents}, name) => incidents.flatMap(({start_ms, affected}) => affected.filter((one) => one.name === name)
+    .map(({kind, end, offset_ms, duration_ms, duration, is_estimate}) => ({
+      fromMs: start_ms + offset_ms, toMs: end ? start_ms + offset_ms + duration_ms : Infinity,
+      text: `${end ? `Down for ${is_estimate ? 'up to ' : ''}${duration}` : 'Still down'} (${kind})`,
+    })));
+
+/** Fills the legend of a timeline.
+ * @param {Element} legend @param {Record<string, string>} meanings by class */
+export function showLegend(legend, meanings) {
+  for (const [className, meaning] of Object.entries(meanings)) {
+    legend.appendChild(document.createElement('span')).append(Object.assign(document.createElement('i'), {className}), meaning);
   }
-  const spans = depth > 21 ? run.executions : run.owners;
-  const span = spans.find((one) => one.vm === vm && covering(one));
-  return span && (depth > 21 ? 'executes on ' : 'belongs to ') + run.nodeName(span.node) + '\nfor ' + lasted(span);
 }

@@ -72,7 +72,7 @@ function showView(name) {
   isTimelineShown = name === 'timeline';
   byId('account').hidden = isTimelineShown;
   for (const part of document.querySelectorAll('nav, main')) part.hidden = !isTimelineShown;
-  for (const button of byId('views').children) button.ariaPressed = button.classList.toggle('on', button.id === 'view-' + name);
+  for (const button of byId('views').children) button.ariaPressed = button.id === 'view-' + name;
   scrollToCurrent();
   redraw();
 }
@@ -239,8 +239,8 @@ function showHeader() {
   byId('title').textContent = data.title;
   byId('replay').textContent = data.replay;
   const rules = [...new Set(violations.map((violation) => violation.rule))];
-  byId('verdict').textContent = rules.length ? rules.join(', ') + ' violated' : 'every invariant held';
-  byId('verdict').classList.toggle('bad', rules.length > 0);
+  byId('verdict').textContent = rules.map((rule) => rule === 'expect' ? 'an expectation failed' : rule + ' violated').join(', ') || 'every invariant held';
+  byId('verdict').classList.add(rules.length ? 'bad' : 'good');
   const counted = (number, noun) => number + ' ' + noun + (number === 1 ? '' : 's');
   byId('facts').textContent = [counted(data.nodes.length, 'node'), counted(data.vms.length, 'VM'),
     (data.end / SECOND).toFixed(1) + (data.world === 'virtual' ? ' s of virtual time' : ' s on real processes'),
@@ -265,30 +265,14 @@ function showClasses() {
   box.append('messages');
   CLASSES.forEach((one, i) => {
     if (!classOfType.includes(i)) return;
-    const button = element('button', undefined, one.on ? 'on' : '');
+    const button = Object.assign(element('button'), {ariaPressed: false});
     const line = element('i');
     line.style.borderColor = 'var(' + one.colour + ')';
     button.append(line, one.name);
-    button.onclick = () => { one.on = !one.on; button.classList.toggle('on', one.on); redraw(); };
+    button.onclick = () => { button.ariaPressed = one.on = !one.on; redraw(); };
     box.append(button);
   });
   box.append(Object.assign(element('small'), {id: 'hint'}));
-}
-
-function showLegend() {
-  const items = [['leader', 'leader'], ['fault-soft', 'fault'], ['frozen', 'frozen'], ['setup', 'Setup'],
-                 ['data', 'Data Transfer'], ['move', 'Move']];
-  for (const [colour, name] of items) {
-    const item = element('span');
-    const swatch = element('i');
-    swatch.style.background = 'var(--' + colour + ')';
-    item.append(swatch, name);
-    byId('legend').append(item);
-  }
-  for (const name of ['a bar has the colour of its node', 'dashed lane: down', 'white ticks: rounds',
-                      '\u2713 completed  \u2212 canceled  \u2715 failed']) {
-    byId('legend').append(element('span', name));
-  }
 }
 
 readColours();
@@ -297,7 +281,8 @@ new ResizeObserver(() => { redraw(); showRows(); }).observe(document.querySelect
 showHeader();
 showCause();
 showClasses();
-showLegend();
+showLegend(byId('legend'), {running: STATES.running, migrating: STATES.migrating, down: STATES.down, stopped: STATES.stopped, leader: 'Leader', guest: 'A guest on its node'});
+showTab('events');
 showRules();
 showRun();
 showIncidents();

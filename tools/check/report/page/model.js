@@ -10,7 +10,7 @@ const KINDS = ['violation', 'fault', 'event', 'process', 'leader', 'migration', 
 // The spans, with names for their columns.
 const processes = data.processes.map(([node, frozen, from, to]) => ({node, frozen, from, to}));
 const leaders = data.leaders.map(([node, term, from, to]) => ({node, term, from, to}));
-const owners = data.owners.map(([vm, node, epoch, from, to]) => ({vm, node, epoch, from, to}));
+const owners = data.owners.map(([vm, node, , from, to]) => ({vm, node, from, to}));
 const executions = data.executions.map(([vm, node, from, to]) => ({vm, node, from, to}));
 const phases = data.phases.map(([vm, job, source, target, phase, next, from, to]) =>
     ({vm, job, source, target, phase, next, from, to}));
@@ -34,12 +34,12 @@ const longestFlight = data.messages.reduce(
 
 // A class of messages is drawn once the reader has turned it `on`.
 const CLASSES = [
-  {name: 'log', colour: '--log', has: (type) => /^(append|append-reply|snapshot.*)$/.test(type)},
-  {name: 'log, empty', colour: '--other', has: (type) => type === 'append-empty'},
-  {name: 'elections', colour: '--election', has: (type) => /vote/.test(type)},
-  {name: 'leases', colour: '--lease', has: (type) => /^lease/.test(type)},
-  {name: 'requests', colour: '--client', has: (type) => /^(forward|read|live|evidence)/.test(type)},
-  {name: 'others', colour: '--other', has: () => true},
+  {name: 'log', colour: '--muted', has: (type) => /^(append|append-reply|snapshot.*)$/.test(type)},
+  {name: 'log, empty', colour: '--faint', has: (type) => type === 'append-empty'},
+  {name: 'elections', colour: '--warn', has: (type) => /vote/.test(type)},
+  {name: 'leases', colour: '--good', has: (type) => /^lease/.test(type)},
+  {name: 'requests', colour: '--select', has: (type) => /^(forward|read|live|evidence)/.test(type)},
+  {name: 'others', colour: '--faint', has: () => true},
 ];
 const classOfType = data.types.map((type) => CLASSES.findIndex((one) => one.has(type)));
 
@@ -77,6 +77,7 @@ function stateAt(time, nodes = data.nodes, vms = allVms) {
       name: data.vms[vm],
       owner: last(at(owners, time), (owner) => owner.vm === vm),
       executes: at(executions, time).filter((execution) => execution.vm === vm),
+      outage: at(outagesOf(vm), time).pop(),
       phase: last(at(phases, time), (phase) => phase.vm === vm),
     })),
   };
@@ -124,6 +125,24 @@ function startOfIncident({cause, steps, start_ms}) {
   if (!step) return fault ? fault.from : Math.max(0, data.end - (data.account.now_ms - start_ms) * MS);
   return Math.max(fault ? fault.from : 0, momentOfEvent.get(step.events[0]).at - step.offset_ms * MS);
 }
+
+// These points are known on both clocks: the start of each incident, its events, and the end of the run.
+const clockPoints = data.account ? [{ms: data.account.now_ms, at: data.end}, ...data.account.incidents.flatMap((incident) => [
+  {ms: incident.start_ms, at: startOfIncident(incident)},
+  ...incident.steps.filter(({events}) => momentOfEvent.has(events[0]))
+      .map(({offset_ms, events}) => ({ms: incident.start_ms + offset_ms, at: momentOfEvent.get(events[0]).at})),
+])].sort((one, other) => one.ms - other.ms) : [];
+
+// Converts a time of the account by the nearest point, because a `time advance` may separate it from the others.
+function runTimeOf(ms) {
+  const next = firstNotBefore(clockPoints, ms, (point) => point.ms), before = clockPoints[next - 1], after = clockPoints[next];
+  if (!after) return data.end;
+  const point = before && ms - before.ms < after.ms - ms ? before : after;
+  return Math.max(before?.at ?? 0, Math.min(after.at, point.at + (ms - point.ms) * MS));
+}
+
+const outagesOf = (vm) => data.account ?
+    outagesIn(data.account, data.vms[vm]).map(({fromMs, toMs, text}) => ({vm, from: runTimeOf(fromMs), to: runTimeOf(toMs), text})) : [];
 
 // The VMs that are still down come first, and then those with the longest outages.
 const vmOfName = new Map(data.vms.map((name, vm) => [name, vm]));

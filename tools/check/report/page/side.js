@@ -16,7 +16,7 @@ let shown = moments;      // those the filter lets through
 let current = -1;         // place in `shown`
 let onlyRelated = isLarge && cause !== undefined;  // applies while there is no filter
 
-const DOTS = ['violation', 'fault', 'select', 'muted', 'leader', 'data', 'other'];
+const DOTS = ['violation', 'fault', 'select', 'muted', 'leader', 'data', 'faint'];
 
 function applyFilter() {
   view.filter = byId('filter').value.toLowerCase().split(/\s+/).filter(Boolean);
@@ -39,13 +39,13 @@ function showRows() {
   const begin = Math.max(0, Math.floor(box.scrollTop / ROW) - 4);
   const end = Math.min(shown.length, begin + Math.ceil(box.clientHeight / ROW) + 9);
   rows.replaceChildren();
-  if (!shown.length) rows.append(element('div', 'Nothing matches the filter.', 'empty'));
+  if (!shown.length) rows.append(element('p', 'Nothing matches the filter.', 'note'));
   for (let i = begin; i < end; ++i) {
     const moment = shown[i];
-    const row = element('div', undefined, 'row' + (moment.kind === 0 ? ' violation' : '') + (i === current ? ' now' : ''));
+    const row = element('div', undefined, 'entry' + (moment.kind === 0 ? ' bad' : '') + (i === current ? ' now' : ''));
     row.style.top = i * ROW + 'px';
     row.title = moment.text;
-    row.append(element('span', (moment.at / SECOND).toFixed(3), 'time'));
+    row.append(element('time', timeText(moment.at)));
     const dot = element('b');
     dot.style.background = colours[DOTS[moment.kind]];
     row.append(dot, element('span', moment.text));
@@ -75,40 +75,32 @@ function row(cells, className) {
   return made;
 }
 
-function chip(colour) {
-  const made = element('i', undefined, 'chip');
-  made.style.background = colour;
-  return made;
-}
-
 function nodeCells({node, process, faults: broken}, leader) {
-  const state = !process ? element('span', 'down', 'off')
-      : process.frozen ? element('span', 'frozen', 'off') : element('span', 'up');
+  const state = !process ? element('span', 'down', 'bad')
+      : process.frozen ? element('span', 'frozen', 'bad') : element('span', 'up');
   const rest = [state];
-  if (process && leader?.node === node) rest.push(' \u00b7 ', element('span', 'leader, term ' + leader.term, 'badge'));
-  if (broken.length) rest.push(' \u00b7 ', element('span', broken.map((fault) => fault.text).join(', '), 'off'));
-  return [[chip(nodeColour(node)), nodeName(node)], rest];
+  if (process && leader?.node === node) rest.push(' \u00b7 ', element('span', 'leader, term ' + leader.term, 'tag leads'));
+  if (broken.length) rest.push(' \u00b7 ', element('span', broken.map((fault) => fault.text).join(', '), 'bad'));
+  return [nodeName(node), rest];
 }
 
-function vmCells({name, owner, executes, phase}) {
+function vmCells({name, owner, executes, outage, phase}) {
   if (!owner) return [name, 'does not exist'];
-  const rest = [nodeName(owner.node) + ', epoch ' + owner.epoch + ' \u00b7 '];
+  const rest = [nodeName(owner.node) + ' \u00b7 '];
   const where = [...new Set(executes.map((execution) => execution.node))];
-  if (!where.length) rest.push(element('span', 'does not execute', 'off'));
-  else if (where.length > 1 || where[0] !== owner.node) rest.push('executes on ' + where.map(nodeName).join(' AND '));
-  else rest.push('executes');
+  rest.push(outage ? element('span', outage.text, 'bad') : where.length ? STATES.running : STATES.stopped);
+  if (where.some((node) => node !== owner.node)) rest.push(', executes on ' + where.map(nodeName).join(' AND '));
   if (phase) {
     const done = rounds.filter((one) => one.job === phase.job && one.at <= view.cursor);
     rest.push(' \u00b7 ' + PHASES[phase.phase] + ' ' + nodeName(phase.source) + ' \u2192 ' + nodeName(phase.target));
     if (done.length) rest.push(', round ' + (done[done.length - 1].round + 1) + ', ' + bytesText(done[done.length - 1].dirty) + ' dirty');
   }
-  return [[chip(nodeColour(owner.node)), name], rest];
+  return [name, rest];
 }
 
 function showState() {
   const state = stateAt(view.cursor, lanes.nodes, lanes.vms);
-  const heading = element('h2', 'At ');
-  heading.append(element('span', timeText(view.cursor, view.to - view.from), 'time'));
+  const heading = element('h2', 'At ' + timeText(view.cursor, view.to - view.from));
   const table = element('table');
   for (const node of state.nodes) table.append(row(nodeCells(node, state.leader)));
   state.vms.forEach((vm, i) => table.append(row(vmCells(vm), i ? '' : 'gap')));
@@ -116,7 +108,7 @@ function showState() {
   const moment = shown[current];
   // The banner already shows the first violation.
   if (moment && moment.at === view.cursor && !(moment.kind === 0 && moment.text.endsWith(cause?.text))) {
-    heading.after(element('p', moment.text, moment.kind === 0 ? 'what-happened off' : 'what-happened'));
+    heading.after(element('p', moment.text, moment.kind === 0 ? 'bad' : ''));
   }
 }
 
@@ -130,8 +122,8 @@ function showRules() {
   for (const [label, says, times] of data.rules) {
     const broken = violations.filter((violation) => violation.rule === label).length;
     const made = row([label, times ? times.toLocaleString('en') : 'never', says + (broken ? ' \u2014 broken ' + (broken === 1 ? 'once' : broken + ' times') : '')],
-                     broken ? 'broken' : times ? '' : 'unseen');
-    made.children[1].className = 'n';
+                     broken ? 'bad' : times ? '' : 'idle');
+    made.children[1].className = 'number';
     table.append(made);
   }
   byId('rules').replaceChildren(table);
@@ -157,7 +149,7 @@ function showRun() {
 
 function showTab(name) {
   for (const tab of ['events', 'rules', 'run']) {
-    byId('tab-' + tab).classList.toggle('on', tab === name);
+    byId('tab-' + tab).ariaPressed = tab === name;
     byId(tab).hidden = tab !== name;
   }
   if (name === 'events') scrollToCurrent();
