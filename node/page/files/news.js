@@ -27,12 +27,18 @@ function patternOf(event) {
 function latestRows() {
   /** @type {{event: ClusterEvent, count: number, sinceMs: number}[]} */
   const rows = [];
+  /** @type {Map<string, typeof rows[0]>} */
+  const byPattern = new Map();
+  let earliestMs = Infinity;
   for (let i = state.events.length - 1; i >= 0; --i) {
-    const event = state.events[i], open = rows.filter(({sinceMs}) => sinceMs - event.atMs <= REPEAT_MS);
-    const row = open.find((one) => patternOf(one.event) === patternOf(event));
-    if (row) Object.assign(row, {count: row.count + 1, sinceMs: event.atMs});
-    else if (rows.length < NEWS_MOST) rows.push({event, count: 1, sinceMs: event.atMs});
-    else if (open.length === 0) break;
+    const event = state.events[i], pattern = patternOf(event), row = byPattern.get(pattern);
+    if (row && row.sinceMs - event.atMs <= REPEAT_MS) {
+      ++row.count;
+      earliestMs = row.sinceMs = event.atMs;
+    } else if (rows.length < NEWS_MOST) {
+      earliestMs = event.atMs;
+      byPattern.set(pattern, rows[rows.push({event, count: 1, sinceMs: event.atMs}) - 1]);
+    } else if (earliestMs - event.atMs > REPEAT_MS) break;
   }
   return rows;
 }

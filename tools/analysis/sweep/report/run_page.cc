@@ -140,11 +140,12 @@ std::string outcome_card(const json::object& row) {
   for (const json::value& left : row.at("unfinished").as_array())
     more.push_back({"unfinished", text_at(left, "text")});
   const wording::Look& look = wording::look_of(row);
-  return card(look.name, look.words, problems.empty() ? "The run passed." : plain(problems.front()),
-              detail_list(details) + (more.size() <= kProblemsOpen
-                                          ? detail_list(more)
-                                          : disclosure(std::to_string(more.size()) + " more items",
-                                                       detail_list(more))));
+  return card(
+      look.name, look.words, problems.empty() ? "The run passed." : plain(problems.front()),
+      detail_list(details) +
+          (more.size() <= kProblemsOpen
+               ? detail_list(more)
+               : disclosure(std::to_string(more.size()) + " more problems", detail_list(more))));
 }
 
 // Only the row of a single run has warnings and notes.
