@@ -52,6 +52,7 @@ struct RouteAction {
 // The gateway does not pass a local route on, whatever the role of the account.
 enum class RouteReach : std::uint8_t { kRemote, kLocal };
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the table omits the last fields.
 struct HttpRoute {
   std::string_view operation;  // its name in the OpenAPI document: "getStatus"
   std::string_view method;

@@ -31,7 +31,7 @@ const bandOf = (parts, from) => ({text: parts[0].order, nodes: parts.flatMap((pa
 
 /** @param {ClusterEvent[]} events those that have just come */
 export function noteHistory(events = []) {
-  const now = state.timeMs * MS, leader = numberOf(state.cluster.leader), last = leaders.at(-1);
+  const now = state.timeMs * MS, leader = numberOf(state.cluster.leader);
   if (now < notedUntil) {
     leaders = [];
     faults.clear();
@@ -39,8 +39,10 @@ export function noteHistory(events = []) {
   }
   notedUntil = now;
   if (state.cluster.quorum && isCurrent()) currentUntil = now;
-  if (last) last.to = now;
-  if (leaders.at(-1)?.node !== leader) leaders = [...leaders.slice(-SPANS_KEPT), {node: leader, from: now, to: now}];
+  // Virtual time can jump, so a former leader is known to have led only until it was last seen.
+  const last = leaders.at(-1);
+  if (last?.node === leader) last.to = now;
+  else leaders = [...leaders.slice(-SPANS_KEPT), {node: leader, from: now, to: now}];
   for (const [id, parts] of faultsById()) faults.set(id, {...bandOf(parts, faults.get(id)?.from ?? now), to: now});
   for (const {kind, fault: id, order, time} of events) {
     if (!kind.startsWith('fault-')) continue;

@@ -154,7 +154,7 @@ void add_page(Frame& frame, TopRows rows, std::size_t chosen, std::size_t width,
 void add_nodes(Frame& frame, TopRows nodes, std::size_t chosen, std::size_t width,
                std::size_t height) {
   if (nodes.size() <= height) return add_page(frame, nodes, chosen, width, height);
-  std::size_t cell = 0;
+  std::size_t cell = 1;
   for (const TopRow& node : nodes) cell = std::max(cell, columns_of(node.name) + 2);
   const std::size_t columns = std::max<std::size_t>(1, width / cell);
   const auto lines_for = [&](std::size_t own) {

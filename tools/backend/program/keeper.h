@@ -2,7 +2,7 @@
 //
 // The program does not move. The keeper starts it when the guest has booted, stops it while the
 // guest makes no progress, and kills it when the guest boots again or is turned off. The old
-// processes are dead before the new ones start. docs/reference/guest-programs.md has the whole table.
+// processes are dead before the new ones start. docs/reference/guest-programs.md has each case.
 //
 // Only the keeper knows the command. It takes no orders but signals, so no client of the cluster
 // can start a program.
