@@ -102,6 +102,7 @@ class Quick(ScriptTest):
             Expect { [Security.Principal.WindowsIdentity]::GetCurrent().IsAuthenticated }
             $places = 'env:LEFT', "$env:TEMP\left", 'left', 'HKLM:\SOFTWARE\Left'
             Expect { $true -notin (Test-Path $places) -and (Step-Own) -eq 1 -and -not $global:left }
+            Expect { (New-Object Threading.Mutex).GetType().Name -eq 'DiskMutex' }
             class Counter { static [int] $Runs }
             Expect { ++[Counter]::Runs -eq 1 -and (Start-ThreadJob { } | Wait-Job).Id -eq 1 }
             Expect { [int] (Measure-Command { ping -n 6 127.0.0.1; Test-Connection HV02 }).TotalSeconds -eq 8 }

@@ -24,7 +24,8 @@ function Add-MissingCall([string] $Kind, [string] $Name) {
         return
     }
     # .NET appends at the size that it has seen, so only one writer at a time may have the file open.
-    $mutex = [Threading.Mutex]::new($false, "Global\failsim$($env:FAILSIM_MISSING -replace '\W')")
+    $type = [object].Assembly.GetType('System.Threading.Mutex')  # host/mutex.ps1 takes this name.
+    $mutex = $type::new($false, "Global\failsim$($env:FAILSIM_MISSING -replace '\W')")
     try {
         $null = $mutex.WaitOne()
         [IO.File]::AppendAllText($env:FAILSIM_MISSING, "$call`n")
