@@ -26,6 +26,16 @@ std::string sentence_of(const pb::Vm& group, const Obstacle& obstacle) {
   return error.code == Code::kResourceLocked ? error.message + " " + error.next : error.message;
 }
 
+// Joins the sentences about the roles that cannot leave a node. Of many, it counts the later ones.
+std::string summary_of_stuck(const std::vector<std::string>& sentences) {
+  constexpr std::size_t kExamples = 3;
+  const std::size_t shown = sentences.size() > kExamples + 1 ? kExamples : sentences.size();
+  std::string text;
+  for (std::size_t i = 0; i < shown; ++i) text += (text.empty() ? "" : " ") + sentences[i];
+  if (shown == sentences.size()) return text;
+  return text + " " + std::to_string(sentences.size() - shown) + " more roles cannot leave either.";
+}
+
 // Below functional level 8, failed attempts are not recorded. The planner then gives up after one
 // failed migration instead of repeating it without end.
 std::optional<Obstacle> unrecorded_failure(const ClusterState& state, const pb::Vm& vm) {
@@ -254,10 +264,7 @@ void Planner::report_drain(const pb::Node& node) {
     if (left == node.drain().left()) return;
     return plan_.drains.push_back({&node, DrainStatus::kInProgress, left, ""});
   }
-  std::string reason;
-  for (const std::string& sentence : departures.stuck) {
-    reason += (reason.empty() ? "" : " ") + sentence;
-  }
+  const std::string reason = summary_of_stuck(departures.stuck);
   plan_.drains.push_back({&node, reason.empty() ? DrainStatus::kCompleted : DrainStatus::kFailed,
                           static_cast<std::uint32_t>(departures.stuck.size()), reason});
 }

@@ -41,6 +41,15 @@ TEST_F(Planning, ADrainTriesEveryNodeThreeTimesAndThenFails) {
   EXPECT_EQ(owner("web"), 4u);
 }
 
+TEST_F(Planning, AFailedDrainExplainsThreeRolesAndCountsTheOthers) {
+  for (const char* name : {"a", "b", "c", "d", "e"}) create(name, 1, 64);
+  unreachable = {2, 3, 4, 5};
+  const TaskId drain = pause(1, true).task();
+  settle();
+  EXPECT_EQ(state.task(drain)->error_message(),
+            "The link is cut. The link is cut. The link is cut. 2 more roles cannot leave either.");
+}
+
 TEST_F(Planning, TheProgressOfADrainDoesNotCountUnclusteredVms) {
   create("web", 1, 64);
   create("local", 1, 64);
