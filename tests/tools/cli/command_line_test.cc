@@ -229,7 +229,7 @@ TEST_F(CommandLineTest, WhatifGivesNoVerdictOnWhatTheFileDoesNotDescribe) {
   EXPECT_TRUE(prints(" --lose Volume1", "lists no volumes"));
   for (const char* options : {" --lose network-1", " --only interface", " --require node,network"})
     expect_refused(whatif + options, 64, "describes no networks");
-  expect_refused(whatif + " --only volume", 64, "describes no volumes");
+  EXPECT_TRUE(prints(" --only volume", "lists no volumes"));
   expect_refused(whatif + " --only site,switch,witness", 64, "no such case");
 
   std::ofstream(file) << bare << "networks: [LAN]\nwitness: none\nvolumes: {Volume1: {}}\n";

@@ -61,17 +61,11 @@ void warn_of_stopped_groups(const ClusterState& before, const ClusterState& afte
   }
 }
 
-// Returns an error if the case loses a network or a volume that is only a default.
+// Returns an error if the case loses a network that is only a default.
 std::optional<Error> undescribed_loss(const Case& one, const DescribedParts& described) {
-  if (!one.interfaces.empty() && !described.networks) {
-    return bad_question("The input describes no networks, so their loss cannot be analyzed.",
-                        "List them in a cluster file, as in networks: [LAN, Cluster].");
-  }
-  if (!one.volumes.empty() && !described.volumes) {
-    return bad_question("The input describes no volumes, so their loss cannot be analyzed.",
-                        "List them in a cluster file, as in volumes: {Volume1: {}}.");
-  }
-  return std::nullopt;
+  if (one.interfaces.empty() || described.networks) return std::nullopt;
+  return bad_question("The input describes no networks, so their loss cannot be analyzed.",
+                      "List them in a cluster file, as in networks: [LAN, Cluster].");
 }
 
 class Inquiry {
@@ -123,9 +117,7 @@ std::optional<Error> Inquiry::check_cases(const Forecast& cluster) const {
   if (is_named()) {
     const Result<Case> named = named_in(cluster);
     if (!named) return named.error();
-    // An export omits Volume1 if that is the only volume, so --lose may name it.
-    if (auto error = undescribed_loss(named.value(), {.networks = subject_.described.networks}))
-      return error;
+    if (auto error = undescribed_loss(named.value(), subject_.described)) return error;
     const std::string kind(name(named.value().kind));
     if (required_.empty() || std::ranges::count(required_, named.value().kind) != 0) return {};
     return bad_question("--require: the case that is named is of the kind " + kind + ".",
@@ -243,9 +235,14 @@ Result<Answer> Inquiry::answer() {
   const auto depth = is_overview ? Forecast::Depth::kOverview : Forecast::Depth::kFull;
   Answer answer{as_it_is.prediction(cases_in(as_it_is, shown), depth), question_.changes};
   answer.warnings = subject_.warnings;
-  if (is_named() && undescribed_loss(named_in(cluster).value(), subject_.described))
+  // Volumes are analyzed only on request. An export omits Volume1 if that is the only volume.
+  const bool loses_volume = is_named() ? !named_in(cluster).value().volumes.empty()
+                                       : std::ranges::count(shown, CaseKind::kVolume) != 0 ||
+                                             std::ranges::count(required_, CaseKind::kVolume) != 0;
+  if (loses_volume && !subject_.described.volumes) {
     answer.warnings.emplace_back(
         "The input lists no volumes, so all VMs are assumed to share one.");
+  }
   answer.assumptions = assumptions_of(cluster);
   warn_of_stopped_groups(as_it_is.state(), cluster.state(), answer.warnings);
   if (!question_.changes.empty())
