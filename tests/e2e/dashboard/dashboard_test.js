@@ -556,10 +556,10 @@ const tests = {
     await lab.up();
     await lab.run('vm', 'create', 'web', '--owner', 'node-1', ...SMALL);
     await lab.run('fault', 'inject', 'disk-slow', 'node-3', 'min=1ms');
-    assert.match(await lab.run('top'), /quorum.*\nfault 1: disk-slow node-3.*\nnode-1 +Up.*\n +web +Running/);
+    assert.match(await lab.run('top'), /quorum.*\nfault 1: disk-slow node-3.*\n3 nodes: 3 Up\n +node-1 +Up[^]*\n +web +Running +node-1/);
     const top = lab.start('script', '-qec', '"$FAILSIM" --dir cluster top', '/dev/null');
     await until('the first picture', () => top.output.includes('k kill'));
-    top.child.stdin.write('\x1b[Bm');
+    top.child.stdin.write('\tm');
     await until('the migration', () => top.output.includes('$ failsim migrate web') && /to node-\d succeeded/.test(top.output));
     assert.notEqual((await lab.json('vm', 'show', 'web')).owner_node, 'node-1');
     top.child.stdin.write('q');
