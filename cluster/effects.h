@@ -105,6 +105,7 @@ struct ProcessDied {
   std::uint32_t instance = 0;  // the low 32 bits of its incarnation
   bool left = false;           // it was asked to stop
   bool computer_is_on = false;  // Only its Cluster service has ended: unleased guests run on.
+  bool is_forced = false;       // The report counts even if ReportDeadComputers is 0.
 };
 
 // This process is asked to leave and its guests are stopped already.

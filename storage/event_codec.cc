@@ -68,6 +68,7 @@ struct Encoder {
     to.mutable_process_died()->set_instance(event.instance);
     to.mutable_process_died()->set_left(event.left);
     to.mutable_process_died()->set_computer_is_on(event.computer_is_on);
+    to.mutable_process_died()->set_is_forced(event.is_forced);
   }
   void operator()(const Leaving& event) const {
     to.mutable_leaving()->set_computer_stays_on(event.computer_stays_on);
@@ -151,7 +152,8 @@ std::optional<Event> decode_event(const pb::RecordedEvent& recorded) {
       return StorageFailed{recorded.storage_failed().reason()};
     case pb::RecordedEvent::kProcessDied:
       return ProcessDied{recorded.process_died().node(), recorded.process_died().instance(),
-                         recorded.process_died().left(), recorded.process_died().computer_is_on()};
+                         recorded.process_died().left(), recorded.process_died().computer_is_on(),
+                         recorded.process_died().is_forced()};
     case pb::RecordedEvent::kLeaving:
       return Leaving{recorded.leaving().computer_stays_on()};
     case pb::RecordedEvent::kStorageProbed:

@@ -256,7 +256,7 @@ void Member::Service::take(const StorageFailed& event) {
 
 void Member::Service::take(const ProcessDied& event) {
   const bool has_computer_died = !event.left && !event.computer_is_on;
-  if (has_computer_died && state().cluster_dword("ReportDeadComputers") == 0) return;
+  if (has_computer_died && !event.is_forced && state().cluster_dword("ReportDeadComputers") == 0) return;
   const pb::PeerMessage::Evidence evidence = evidence_of(event);
   receive_evidence(evidence);
   if (event.node != config_.self) spread(evidence);

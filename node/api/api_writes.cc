@@ -118,12 +118,13 @@ void Api::report_evidence(const CallPtr& call) {
   const auto instance = static_cast<std::uint32_t>(arguments.number("instance", 0, kMost32));
   const bool left = arguments.flag("left", false);
   const bool computer_is_on = arguments.flag("computer_is_on", false);
+  const bool is_forced = arguments.flag("force", false);
   if (!accepts(call, arguments)) return;
   const NodeId member = node_.state().names().find_node(name);
   if (node_.state().node(member) == nullptr && !is_witness(member)) {
     return refuse(call, no_such_node(name));
   }
-  node_.process_died({member, instance, left, computer_is_on});
+  node_.process_died({member, instance, left, computer_is_on, is_forced});
   answer(call, json::object());
 }
 

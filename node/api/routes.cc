@@ -1111,7 +1111,7 @@ constexpr HttpRoute kRoutes[] = {
      "/v1/evidence",
      "the supervisor reports that a node's process has exited",
      "",
-     "node!: string, instance!: integer, left: boolean, computer_is_on: boolean",
+     "node!: string, instance!: integer, left: boolean, computer_is_on: boolean, force: boolean",
      "Nothing",
      "",
      kInternal,

@@ -116,9 +116,12 @@ TEST_F(SweepFaults, KillAPeerInTimeForACheckAfterTheDrain) {
   const std::string check = "failsim wait 'count(node(*).state == Down) == 0' --timeout 0; ";
   for (const auto& [steps, outcome] :
        Outcomes{{check + drain, "harm"}, {drain + check, "gave-up"}}) {
-    EXPECT_EQ(outcomes("--on virtual --kinds peer-dies-after",
-                       steps + "failsim node kill B; failsim node start B"),
-              (Outcomes{{"pauseNode/B:peer-dies-after", outcome}}));
+    for (const std::string timing : {"", " --realistic"}) {
+      EXPECT_EQ(outcomes("--on virtual --kinds peer-dies-after" + timing,
+                         steps + "failsim node kill B; failsim node start B"),
+                (Outcomes{{"pauseNode/B:peer-dies-after", outcome}}))
+          << timing;
+    }
   }
 }
 

@@ -31,7 +31,7 @@ class NodeDeath : public ActiveFault {
 
  protected:
   // Returns false, and does not hit, if the program has already stopped one of the nodes.
-  bool kill(const std::vector<std::string>& nodes, const std::string& parameters = "") {
+  bool kill(const std::vector<std::string>& nodes, bool is_silent = false) {
     std::vector<NodeProcess> processes;
     std::vector<std::string> children;
     for (const std::string& node : nodes) {
@@ -41,9 +41,10 @@ class NodeDeath : public ActiveFault {
       children.push_back(directory().child_name(node));
     }
     if (nodes.empty()) return false;
-    inject("kill " + boost::join(children, ",") + parameters);
+    inject("kill " + boost::join(children, ",") + (is_silent ? " evidence=silent" : ""));
     have_died(nodes);
     for (const NodeProcess& process : processes) wait_until_gone(process, kNodeProcessLimit);
+    if (!is_silent) report_deaths(processes);
     return true;
   }
 
@@ -78,6 +79,20 @@ class NodeDeath : public ActiveFault {
   }
 
  private:
+  // A realistic cluster ignores the supervisor's report, and would fail over only after minutes.
+  // The program's request cannot be held for so long.
+  void report_deaths(const std::vector<NodeProcess>& processes) {
+    if (context_.run.start.cluster.cluster_dword("ReportDeadComputers") != 0) return;
+    // If no node answers, none is left that could be told.
+    is_served([&] {
+      for (const NodeProcess& process : processes) {
+        context_.client.write(
+            "POST", "/v1/evidence",
+            {{"node", process.child_name}, {"instance", process.instance}, {"force", true}});
+      }
+    });
+  }
+
   void restart() {
     if (!std::exchange(are_dead_, false)) return;
     heal_all();
@@ -110,7 +125,7 @@ class SilentDeath final : public NodeDeath {
   using NodeDeath::NodeDeath;
 
   Reply before_serving(const Request&) override {
-    if (kill({step().node}, " evidence=silent")) restart_later();
+    if (kill({step().node}, /*is_silent=*/true)) restart_later();
     return {};
   }
 };
