@@ -7,7 +7,8 @@ set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 echo "subdirs([==[$1]==])" >"$work/CTestTestfile.cmake"
-names=$(ctest --test-dir "$work" --show-only | sed -nE 's/^ *Test +#[0-9]+: //p')
+# CMake lists a placeholder for each discovery in a program that has not been built.
+names=$(ctest --test-dir "$work" --show-only | sed -nE '/_NOT_BUILT$/d; s/^ *Test +#[0-9]+: //p')
 [[ -n $names ]] || { echo "$1 has no tests."; exit 1; }
 
 problems=$(
