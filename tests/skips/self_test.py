@@ -147,9 +147,13 @@ class Continuing(Project):
         self.shell(f"git init --quiet; {self.COMMIT}").check_returncode()
 
     def parts_run(self, words: str, second: str = "true") -> list[str]:
-        self.ran = self.shell(f"part_one() {{ echo ran one; }}; part_two() {{ echo ran two; {second}; }}; "
+        # A part that kills the run may do so before anything reads its output, so the parts write to a file.
+        record = self.folder / "build/ran"
+        record.parent.mkdir(exist_ok=True)
+        record.write_text("")
+        self.ran = self.shell(f"part_one() {{ echo one >>build/ran; }}; part_two() {{ echo two >>build/ran; {second}; }}; "
                               f"run_command_line 'one two' {words}")
-        return [line.split()[1] for line in self.ran.stdout.splitlines() if line.startswith("ran ")]
+        return record.read_text().split()
 
     def test_only_failed_and_interrupted_parts_run_again(self) -> None:
         for end in "false", "kill -KILL $$":
