@@ -168,7 +168,7 @@ class Quick(ScriptTest):
         (run,) = self.result("fault sweep", broken, "--only", "start:quorum-lost")["runs"]
         self.assertEqual((run["verdict"], run["check"]), ("inconclusive", "failed calls"))
         move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV01"
-        (run,) = self.result("fault sweep", move, "--only", "migrate/web:source-dies-before")["runs"]
+        (run,) = self.result("fault sweep", move, "--only", "migrate/web:source-dies-during")["runs"]
         self.assertEqual((run["outcome"], run["check"]), ("false-success", "owner"), run)
 
     def test_missing_powershell_is_reported_with_its_installation(self):
