@@ -9,6 +9,9 @@ namespace {
 
 constexpr Duration kSyncMin = 50 * kMicrosecond;
 constexpr Duration kSyncMax = 2 * kMillisecond;
+// The volume process makes all waiting requests durable with one sync, so its queue is short
+// however many guests write. This is well below the smallest GuestWaitThreshold.
+constexpr Duration kLongestQueue = 100 * kMillisecond;
 
 bool is_recorded(const pb::VolumeRequest& request) {
   return request.has_register_() || request.has_append();
@@ -127,7 +130,7 @@ void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest&& requ
 void SharedVolume::arrive(Pending question) {
   question->starts = starts_;
   const Duration sync = kSyncMin + static_cast<Duration>(random_.below(kSyncMax - kSyncMin + 1));
-  busy_until_ = std::max(queue_.now(), busy_until_) + sync;
+  busy_until_ = std::min(std::max(queue_.now(), busy_until_) + sync, queue_.now() + kLongestQueue);
   queue_.at(busy_until_,
             [this, question] { when_not_stalled([this, question] { perform(question); }); });
 }

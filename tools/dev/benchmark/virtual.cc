@@ -24,7 +24,7 @@ constexpr std::uint32_t kRuns = 3;
 constexpr Duration kSlice = 1 * kSecond;
 constexpr Duration kLongest = 60 * kSecond;  // measured, of virtual time
 constexpr double kLongestWall = 5;           // seconds
-// The shared volume takes about a thousand writes a second: very many guests count once a second.
+// Each write costs events until the guests are idle, so very many guests count once a second.
 constexpr std::uint32_t kMany = 1'000;  // VMs
 constexpr Duration kQuantumOfMany = 1 * kSecond;
 constexpr std::uint32_t kMost = 100'000;

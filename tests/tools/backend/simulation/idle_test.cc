@@ -140,6 +140,25 @@ TEST_F(IdleGuest, AVolumeFaultBlocksIt) {
   }
 }
 
+// One sync for each of these guests would take longer than the threshold.
+TEST_F(IdleGuest, ManyGuestsRecoverFromAStall) {
+  WorldConfig config;
+  config.pace = Pace::kQuick;  // With the plain pace, nodes report no pauses.
+  begin_idle(config);
+  ASSERT_EQ(set_dword("cluster", "", "GuestWaitThreshold", 500).code(), 0u);
+  for (int i = 0; i < 700; ++i) run_vm("vm-" + std::to_string(i), node_);
+  const StorageRules::Id rule = world().volume().add({.does = fault::Effect::kStall});
+  pass(kSecond);
+  world().volume().remove(rule);
+  pass(3 * kSecond);
+  for (const pb::Vm* vm : state().groups()) {
+    if (vm->only_group()) continue;
+    ASSERT_EQ(vm->outages_size(), 1) << vm->name();
+    ASSERT_NE(vm->outages(0).end_ns(), 0) << vm->name();
+  }
+  expect_idle();
+}
+
 TEST_F(IdleGuest, ARestartOfTheVolumeLosesNoWrite) {
   begin_idle();
   world().volume().restart();

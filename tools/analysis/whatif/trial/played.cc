@@ -27,8 +27,7 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   }
   config.check_state_every = 10'000;  // as a node does
   config.pace = Pace::kQuick;         // likewise
-  // What guests write is of no interest. The volume takes a thousand writes a second: with more
-  // than that, a guest that starts would wait for seconds behind those that count.
+  // What guests write is of no interest, and each write costs events.
   config.host.quantum = 60 * kSecond;
   return config;
 }
