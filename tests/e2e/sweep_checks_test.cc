@@ -71,8 +71,9 @@ class SweepChecks : public ClusterTest {
   const json::value& swept() const { return result_.at("runs").at(0); }
 
   // Returns the outcome of the case, and the checks in its field `unfinished`.
-  std::string cautions(const std::string& fault, const std::string& script) {
-    std::string text = outcome(fault, script);
+  std::string cautions(const std::string& fault, const std::string& script,
+                       const std::vector<std::string>& options = {}) {
+    std::string text = outcome(fault, script, options);
     for (const json::value& one : swept().at("unfinished").as_array())
       text += ", " + cli::plain(one.at("check"));
     return text;
@@ -263,6 +264,24 @@ TEST_F(SweepChecks, WarnOfAFailedMoveThatAFailoverHides) {
   EXPECT_EQ(
       cautions("migrate/web:source-dies-during", preference + script + "; sleep 9; " + script),
       "done");
+}
+
+TEST_F(SweepChecks, GiveNoCreditForAFailoverAfterTheExit) {
+  const std::vector<std::string> realistic = {"--realistic"};
+  const std::string preference = "f property set group/web PreferredOwners A; sleep 1;";
+  EXPECT_EQ(cautions("migrate/web:source-dies-during",
+                     preference + "f migrate web --to A --timeout 5s || true", realistic),
+            "done, failed change")
+      << result_;
+}
+
+TEST_F(SweepChecks, DoubtADrainThatTheDeathOfItsNodeEnded) {
+  const std::vector<std::string> realistic = {"--realistic"};
+  EXPECT_EQ(cautions("pauseNode/B:source-dies-during", "f node drain B || true", realistic),
+            "done, failed change")
+      << result_;
+  EXPECT_EQ(cautions("start/B:node-dead", "f node drain B || true"), "done, failed change");
+  EXPECT_EQ(cautions("start/B:node-dead", "! is 'node(B).state == Up' || f node drain B"), "done");
 }
 
 TEST_F(SweepChecks, TakeTheVotesFromTheCluster) {

@@ -170,6 +170,10 @@ class Quick(ScriptTest):
         move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV01"
         (run,) = self.result("fault sweep", move, "--only", "migrate/web:source-dies-during")["runs"]
         self.assertEqual((run["outcome"], run["check"]), ("false-success", "owner"), run)
+        # This cmdlet fails before it sends a change, because the failover has moved the VM already.
+        unsent = "Move-VM web -ComputerName HV02 -DestinationHost HV03"
+        summary = self.failsim("fault sweep", unsent, "--only", "start/HV02:node-dead").stdout
+        self.assertIn("1  may not have done its job", summary)
 
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})

@@ -238,7 +238,7 @@ class EndCheck {
     const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
     if (wanted.state.empty() || role.state == wanted.state) {
       if (!is_struck) check_owner(name, first.owner, wanted.owner, role.owner);
-      return check_failed_move(name, wanted.owner, role.owner);
+      return check_failed_move(name, first.owner, wanted.owner);
     }
     const Sent* last = history_.last_sent(power);
     const bool has_asked = last != nullptr && !last->was_refused() &&
@@ -281,20 +281,27 @@ class EndCheck {
       undone(move, "owner", role_text(name) + " is on " + owner + " instead of " + wanted);
   }
 
-  // A failover may have done what the program wanted, such as emptying a node. Only a program that
-  // has handled the error can have decided that.
-  void check_failed_move(const std::string& name, const std::string& wanted,
-                         const std::string& owner) {
-    const Topic move = move_of(name);
-    const Sent* last = history_.last_sent(move);
-    if (wanted.empty() || owner == wanted || last == nullptr || last->intent.names(owner) ||
-        moves_.contains(name) || reported_.contains(move))
-      return;
-    const std::string text = "the move of " + role_text(name) + " failed, and it is on " + owner;
-    const bool is_unhandled = std::ranges::any_of(run_.program.errors, [this](const auto& error) {
+  bool has_ignored_error() const {
+    return std::ranges::any_of(run_.program.errors, [this](const auto& error) {
       return !baseline_.complaints.contains(without_times(error));
     });
-    if (is_unhandled || run_.program.exit != 0) return undone(move, "owner", text);
+  }
+
+  // A failover may have done what the program wanted, such as emptying a node. Only a program that
+  // has handled the error can have decided that. What the cluster does after the exit is not the
+  // program's work.
+  void check_failed_move(const std::string& name, std::string owner, const std::string& wanted) {
+    const Topic move = move_of(name);
+    const Sent* last = history_.last_sent(move);
+    if (wanted.empty() || last == nullptr || moves_.contains(name) || reported_.contains(move))
+      return;
+    for (const incident::Record* event : history_.events) {
+      if (history_.time_of(*event) > run_.ended_ns) break;
+      if (event->object() == name && !owner_in(*event).empty()) owner = owner_in(*event);
+    }
+    if (owner.empty() || owner == wanted || last->intent.names(owner)) return;
+    const std::string text = "the move of " + role_text(name) + " failed and left it on " + owner;
+    if (has_ignored_error() || run_.program.exit != 0) return undone(move, "owner", text);
     result_.cautions.push_back(problem_at(last, kFailedChange, text));
   }
 
@@ -453,12 +460,25 @@ class EndCheck {
     return balance->second >= 0;
   }
 
+  // The loss of a node excuses the program, but work that it has tried in vain is still not done. A
+  // cmdlet can fail before it sends its request, and then leaves only an error.
+  void doubt(const Milestone& wanted) {
+    const Topic& topic = wanted.topic;
+    const Sent* attempt = history_.last_sent(topic);
+    const bool has_failed = attempt != nullptr && topic.type == "node" &&
+                            (attempt->was_refused() || has_died(topic.object));
+    if ((has_failed || has_ignored_error()) && run_.program.exit == 0 &&
+        !reported_.contains(topic) && !is_restarted_by_healing(topic))
+      result_.cautions.push_back(problem_at(attempt, kFailedChange, wanted.text("not")));
+  }
+
   void check_milestone(const Milestone& wanted) {
     const Topic& topic = wanted.topic;
-    if (has_reached(wanted) || may_skip(topic)) return;
+    if (has_reached(wanted)) return;
     const bool is_of_role =
         topic.type != "node" && (wanted.verb == Verb::kMove || wanted.verb == Verb::kStop);
-    if (is_of_role && history_.struck_roles.contains(topic.object)) return;
+    if (may_skip(topic) || (is_of_role && history_.struck_roles.contains(topic.object)))
+      return doubt(wanted);
     if (milestones_.contains(wanted.text()))
       return undone(topic, wanted.check, wanted.text("not yet"));
     // The states of the nodes and the owners of the roles decide these.

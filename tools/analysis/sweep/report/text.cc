@@ -135,15 +135,7 @@ std::vector<std::string> summary_lines(const json::object& result) {
 std::vector<std::string> outcome_lines(const json::object& run) {
   constexpr std::size_t kProblemsShown = 8;
   const json::array& left = run.at("unfinished").as_array();
-  const auto has = [&run](const char* list, const char* check) {
-    return std::ranges::any_of(run.at(list).as_array(), [check](const json::value& one) {
-      return one.at("check") == check;
-    });
-  };
-  const bool is_doubtful = plain(run.at("outcome")) == name_of(Outcome::kDone) &&
-                           (has("unfinished", kFailedChange) || has("warnings", kDisplayedErrors));
-  SummaryLines lines = {is_doubtful ? "Outcome: exited with 0, but may not have done its job."
-                                    : "Outcome: " + std::string(wording::look_of(run).words) + "."};
+  SummaryLines lines = {"Outcome: " + std::string(wording::look_of(run).words) + "."};
   if (run.at("verdict") != "pass") {
     lines.push_back(as_one_line(wording::headline(run)));
     add_detail_lines(wording::details_of(run), lines);

@@ -49,7 +49,14 @@ class Tally {
 }  // namespace
 
 const Look& look_of(const json::object& run) {
-  const std::string name = text_at(run, run.at("outcome").is_null() ? "verdict" : "outcome");
+  const auto has = [&run](JsonKey list, const char* check) {
+    return std::ranges::any_of(
+        array_in(run, list), [check](const json::value& one) { return one.at("check") == check; });
+  };
+  std::string name = text_at(run, run.at("outcome").is_null() ? "verdict" : "outcome");
+  if (name == name_of(Outcome::kDone) &&
+      (has("unfinished", kFailedChange) || has("warnings"_opt, kDisplayedErrors)))
+    name = "doubtful";
   return kLooks.at(
       static_cast<std::size_t>(std::ranges::find(kLooks, name, &Look::name) - kLooks.begin()));
 }

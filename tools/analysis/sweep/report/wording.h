@@ -19,16 +19,18 @@ struct Look {
   std::string_view words;
   std::string_view symbol;
 };
-// The six outcomes are followed by the verdicts, which describe a run that has no outcome.
-inline constexpr std::array<Look, 9> kLooks = {{{"done", "did its job", "✓"},
-                                                {"gave-up", "gave up safely", "–"},
-                                                {"asked-operator", "asked the operator", "?"},
-                                                {"false-success", "false success", "!"},
-                                                {"harm", "harm", "✕"},
-                                                {"hang", "hang", "∞"},
-                                                {"inconclusive", "not judged", "○"},
-                                                {"pass", "passed", "✓"},
-                                                {"fail", "failed", "✕"}}};
+// The outcomes are followed by the verdicts, which describe a run that has no outcome. The outcome
+// `done` looks doubtful if a change failed, or if the script displayed errors without any fault.
+inline constexpr std::array<Look, 10> kLooks = {{{"done", "did its job", "✓"},
+                                                 {"doubtful", "may not have done its job", "~"},
+                                                 {"gave-up", "gave up safely", "–"},
+                                                 {"asked-operator", "asked the operator", "?"},
+                                                 {"false-success", "false success", "!"},
+                                                 {"harm", "harm", "✕"},
+                                                 {"hang", "hang", "∞"},
+                                                 {"inconclusive", "not judged", "○"},
+                                                 {"pass", "passed", "✓"},
+                                                 {"fail", "failed", "✕"}}};
 const Look& look_of(const json::object& run);
 std::size_t count_of(const json::object& result, const Look& look);
 
