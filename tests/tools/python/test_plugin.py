@@ -46,6 +46,7 @@ def test_a_failure_has_its_own_incident_under_xdist_and_after_a_timeout(project:
         @pytest.mark.timeout(300, method="signal")
         def test_timeout(cluster):
             with cluster.fault("kill node-3"):
+                cluster.wait("node(node-3).state == Down")
                 signal.setitimer(signal.ITIMER_REAL, 0.2)  # The time limit ends early, however long the start took.
                 cluster.wait("node(node-3).state == Up", timeout=80000)
 
