@@ -99,10 +99,13 @@ def test_without_namespaces_it_states_the_weaker_guarantee_and_keeps_it(cluster,
 
 
 def test_a_program_that_keeps_forking_is_stopped_whole(cluster, service):
-    forks = "import os\nwhile True:\n    os.wait() if os.fork() else os._exit(os.fork() and 0)"
+    # The children end sooner than /proc can be read, so each one writes to the log.
+    forks = ("import os\nwhile True:\n"
+             "    if os.fork() == 0:\n        os.fork() or os.write(1, b'.\\n')\n        os._exit(0)\n    os.wait()")
     db = cluster.guest("db", [sys.executable, "-c", forks, service.mark])
-    until(lambda: len(service.processes()) > 1, "it forked")
     for _ in range(5):
+        logged = len(db.logs())
+        until(lambda: len(db.logs()) > logged, "it forked")
         cluster.failsim("vm", "pause", "db")
         until(lambda: set(service.processes().values()) == {"T"}, "all processes were stopped")
         cluster.failsim("vm", "resume", "db")
