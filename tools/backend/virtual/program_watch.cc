@@ -48,6 +48,8 @@ std::string proc_folder(pid_t process, pid_t thread) {
 std::string read_task_file(const std::string& path) {
   const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   char text[512] = {};
+  // No caller holds a lock here, but the analyzer takes std::weak_ptr::lock() for one.
+  // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection)
   const ssize_t got = ::read(file.get(), text, sizeof text);
   return {text, got < 0 ? 0 : static_cast<std::size_t>(got)};
 }
