@@ -155,6 +155,15 @@ TEST_F(MigrationFailure, AfterAnAbortTheNextAttemptSucceeds) {
   EXPECT_EQ(migrate(one, 1, two, 2, vm).statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH);
 }
 
+TEST_F(MigrationFailure, TheNextAttemptSucceedsIfTheAbortReachesTheTargetLate) {
+  converge();
+  one.order(vm.transfer(kSource, kDrop, 2));
+  two.await_that([&] { return two.has_reported(pb::TRANSFER_FAILED); });
+  abort();
+  ++vm.attempt;
+  EXPECT_EQ(migrate(one, 1, two, 2, vm).statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH);
+}
+
 TEST_F(MigrationFailure, TargetDiesInDataTransfer) {
   slow_down();
   stream();

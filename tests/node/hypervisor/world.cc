@@ -117,6 +117,14 @@ TestNode::TestNode(VolumeInMemory& volume, NodeId id, std::uint64_t memory_bytes
   hypervisor_ = opened.take();
 }
 
+void TestNode::order(const TransferOrder& order) {
+  {
+    const std::lock_guard lock(mutex_);
+    ordered_attempts_[order.job] = order.attempt;
+  }
+  hypervisor_->order(order);
+}
+
 void TestNode::note(Reported report) {
   const std::lock_guard lock(mutex_);
   reports_.push_back(std::move(report));
@@ -157,7 +165,7 @@ TransferReport TestNode::await(pb::TransferStatus status) {
   const bool came = changed_.wait_for(lock, kDeadline, [&] {
     for (auto i = reports_.begin(); i != reports_.end(); ++i) {
       const auto* report = std::get_if<TransferReport>(&*i);
-      if (report == nullptr) continue;
+      if (report == nullptr || report->attempt != ordered_attempts_[report->job]) continue;
       if (report->status == status) {
         found = *report;
         reports_.erase(i);

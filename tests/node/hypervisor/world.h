@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -66,14 +67,15 @@ class TestNode {
            HypervisorFaults* faults = nullptr);
 
   void order(const GuestOrder& order) { hypervisor_->order(order); }
-  void order(const TransferOrder& order) { hypervisor_->order(order); }
+  void order(const TransferOrder& order);
   void lease(Duration length) { hypervisor_->set_lease(boottime_now() + length); }
   HypervisorImpl& hypervisor() { return *hypervisor_; }
   static std::string address(NodeId id);
   static constexpr std::uint16_t kPort = 6600;
 
   // Waits for a report after the last one waited for; fails the test after a generous time, or when
-  // a failure is reported that was not waited for.
+  // a failure is reported that was not waited for. As in a real node, a transfer's report is
+  // ignored once another attempt of its job has been ordered.
   GuestReport await(pb::GuestCondition condition);
   TransferReport await(pb::TransferStatus status);
   GuestReport await_failure();
@@ -92,6 +94,7 @@ class TestNode {
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<Reported> reports_;
+  std::map<TaskId, std::uint64_t> ordered_attempts_;
   std::unique_ptr<HypervisorImpl> hypervisor_;
 };
 
