@@ -71,16 +71,21 @@ void ProcessObserver::count_quorum_events(scenario::EventTally& tally) {
                          kQuickReadLimit);
     if (!log) continue;  // A later call reads these events.
     std::size_t& counted = quorum_events_counted_[node];
+    std::size_t& seen = quorum_events_seen_[node];
     std::size_t found = 0;
     bool has_joined = false;
     for (const json::value& entry : log->as_array()) {
       const bool is_local = entry.at("event").is_null();
       has_joined = has_joined || !is_local;
       if (!is_local || !has_joined || ++found <= counted) continue;
+      // The log is newer than the sample. The tally would discard the events of a node that seems
+      // to have quorum, so they wait until a later sample is known.
+      if (found > seen && has_quorum(node)) continue;
       tally.add_local(entry.at("event_id").to_number<std::uint64_t>(), names().node(node),
                       json::value_to<std::vector<std::string>>(entry.at("properties")));
       counted = found;
     }
+    seen = found;
   }
 }
 

@@ -61,6 +61,7 @@ class ProcessObserver final : public scenario::Observer {
   GuestAssumption assumption_;
   std::vector<pb::EventRecord> events_;
   std::map<NodeId, std::size_t> quorum_events_counted_;
+  std::map<NodeId, std::size_t> quorum_events_seen_;
   Time next_quorum_events_at_ = 0;
 };
 
