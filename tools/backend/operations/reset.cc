@@ -1,7 +1,6 @@
 #include "tools/backend/operations/reset.h"
 
 #include <chrono>
-#include <optional>
 #include <set>
 #include <string>
 
@@ -13,7 +12,6 @@
 #include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/operations/supervised_cluster.h"
-#include "tools/base/spawn.h"
 #include "tools/control/computers.h"
 
 namespace failsim::cli {
@@ -21,7 +19,6 @@ namespace {
 
 constexpr std::chrono::milliseconds kTaskWait{500};  // Then the next step is tried anyway.
 constexpr std::chrono::seconds kJoinWait{10};        // This exceeds two heartbeat intervals.
-constexpr std::uint64_t kLevelWithReset = 13;
 
 class Resetting {
  public:
@@ -71,7 +68,6 @@ class Resetting {
     }
     try {
       start_members();
-      if (const auto program = older_program()) return reset_with(*program);
       // A node rejoins only after it has confirmed the last step, so constant steps keep it out.
       if (client_.clock().now() < next_step_ && !node_in_progress(client_).empty()) return false;
       if (!reset_database()) return false;
@@ -80,7 +76,7 @@ class Resetting {
       // A node that has just been started may have been quarantined when it tried to join.
       return remaining_.empty() && reset_database();
     } catch (const Failure& failure) {
-      // The quorum may still be coming back, or the functional level may be about to rise.
+      // The quorum may still be coming back.
       remaining_ = failure.error.message;
       return false;
     }
@@ -93,31 +89,6 @@ class Resetting {
       nodes_.insert(directory.names().node(member));
       perform(client_, control::start_at_once, member, Start::kAsUsual);
     }
-  }
-
-  // Until a rolling upgrade has finished, the cluster does not know the request. Its supervisor
-  // still runs the older release, whose program is reachable even if its file has been replaced.
-  std::optional<fs::path> older_program() {
-    const std::optional<RunningProcesses> running = client_.directory().supervised();
-    if (!running) return std::nullopt;
-    fs::path program = "/proc/" + std::to_string(running->supervisor.pid) + "/exe";
-    if (cluster_setting(client_, "ClusterFunctionalLevel") >= kLevelWithReset ||
-        fs::equivalent(program, "/proc/self/exe"))
-      return std::nullopt;
-    return program;
-  }
-
-  bool reset_with(const fs::path& program) {
-    const Result<Finished> finished = run_and_capture(
-        {program, "--dir", client_.directory().path(), "--output", "json", "reset"});
-    if (!finished) fail(finished.error());
-    remaining_ = finished.value().printed;
-    const std::optional<json::object> counts = parse_object(remaining_);
-    if (!counts || !finished.value().has_succeeded) return false;
-    done_.nodes += counts->at("nodes").to_number<std::uint64_t>();
-    done_.groups += counts->at("groups").to_number<std::uint64_t>();
-    done_.properties += counts->at("properties").to_number<std::uint64_t>();
-    return true;
   }
 
   // Returns true if nothing remains. The first step stops the VMs, the second one deletes them, and

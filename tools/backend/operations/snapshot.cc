@@ -23,10 +23,8 @@ namespace {
 // The files of saved VMs can be as large as their memory.
 constexpr std::chrono::minutes kCopyLimit{10};
 
-constexpr std::uint64_t kLevelWithMarks = 13;
-
-// A snapshot from a lower functional level has no marks, so the cluster performs a cold start. This
-// is a state that a cold start can lose, and the request that brings it back.
+// A snapshot that an older release stored may have no marks, so the cluster performs a cold start.
+// This is a state that a cold start can lose, and the request that brings it back.
 struct LostState {
   const char* type;
   const char* path;
@@ -69,9 +67,9 @@ void restore_lost_states(Client& client, const json::object& manifest) {
   }
 }
 
-void copy_databases(Client& client, const std::string& name, bool with_marks) {
+void copy_databases(Client& client, const std::string& name) {
   const auto mark = [&](bool is_marked) {
-    if (with_marks) client.write("PUT", "/v1/database/snapshot-mark", {{"is_marked", is_marked}});
+    client.write("PUT", "/v1/database/snapshot-mark", {{"is_marked", is_marked}});
   };
   mark(true);
   try {
@@ -150,8 +148,8 @@ json::object save_snapshot(Client& client, const std::string& name) {
   const OperationLock lock = lock_snapshots(directory);
   require_running_without_recording(client);
   require_no_faults(client);
-  // This read fails at once without quorum.
-  const bool has_marks = cluster_setting(client, "ClusterFunctionalLevel") >= kLevelWithMarks;
+  // Without quorum, this read fails at once, whereas the next steps would wait.
+  cluster_setting(client, "NetworkCount");
   require_recovered_networks(client);
   require_rest(client, "The snapshot was not saved");
   json::object manifest = {{"time", node::rfc3339_utc(client.clock().wall_time().count())}};
@@ -167,9 +165,9 @@ json::object save_snapshot(Client& client, const std::string& name) {
     if (!process_of_node(directory, node_name(member))) stopped.emplace_back(node_name(member));
   }
   manifest["stopped"] = std::move(stopped);
-  if (has_marks) manifest["has_marks"] = true;
+  manifest["has_marks"] = true;
   const DraftGuard guard(snapshot_draft(directory, name));
-  copy_databases(client, name, has_marks);
+  copy_databases(client, name);
   commit_snapshot_draft(directory, name, manifest);
   return snapshot_row(name, manifest);
 }
