@@ -13,7 +13,6 @@
 #include "cluster/base/durable.h"
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
-#include "cluster/base/pace.h"
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/member/entry_cache.h"
@@ -41,7 +40,6 @@ struct MemberConfig {
   Index compact_every = 10'000;             // log entries kept before the rows take their place
   Index check_state_every = 10'000;         // log entries between two comparisons of the states
   bool prevents_quorum = false;             // it joins a cluster that runs, and forms none
-  Pace pace = Pace::kQuick;
   ApplyCache* apply_cache = nullptr;  // It is shared by simulated members, and outlives them.
   Mistakes mistakes;           // none, in a product
 };

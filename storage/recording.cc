@@ -57,7 +57,7 @@ class Pieces {
 pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recovered, Time now) {
   // The apply cache and the mistakes are not: only the virtual world has any.
   const auto& [self, incarnation, boot_incarnation, store_id, bootstrap, random_seed,
-               wall_time_origin_ns, compact_every, check_state_every, prevents_quorum, pace,
+               wall_time_origin_ns, compact_every, check_state_every, prevents_quorum,
                apply_cache, mistakes] = config;
   const auto& [hard_state, log_start, entries, rows, applied, starts, synced, state] = recovered;
   assert(state == nullptr);  // Only a simulated node starts from a shared state.
@@ -74,7 +74,6 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
   start.set_compact_every(compact_every);
   start.set_check_state_every(check_state_every);
   start.set_prevents_quorum(prevents_quorum);
-  start.set_is_quick(pace == Pace::kQuick);
   start.set_now_ns(now);
   *start.mutable_hard_state() = hard_state;
   *start.mutable_log_start() = log_start;
@@ -146,7 +145,6 @@ MemberConfig Recording::config() const {
   config.check_state_every = start_.check_state_every();
   config.boot_incarnation = start_.boot_incarnation();
   config.prevents_quorum = start_.prevents_quorum();
-  config.pace = start_.is_quick() ? Pace::kQuick : Pace::kPlain;
   return config;
 }
 

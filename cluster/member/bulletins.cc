@@ -103,7 +103,7 @@ std::optional<pb::PeerMessage> Bulletins::lease_request(Time now) {
   request.set_nonce(nonce);
   request.set_held(lease.in_force(now));
   request.set_applied_index(parts_.replica.applied());
-  request.set_may_wait(only_renews && pace_ == Pace::kQuick &&
+  request.set_may_wait(only_renews &&
                        parts_.replica.state().nodes().size() >= kNodesThatShareRounds);
   return message;
 }

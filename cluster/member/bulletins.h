@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "cluster/base/ids.h"
-#include "cluster/base/pace.h"
 #include "cluster/base/time.h"
 #include "cluster/member/local_work.h"
 #include "cluster/member/pause_reporter.h"
@@ -40,8 +39,8 @@ class Bulletins {
     Incarnation boot_incarnation = 0;
   };
 
-  Bulletins(const Parts& parts, Pace pace, Time now)
-      : parts_(parts), pace_(pace), near_beats_{now, now}, far_beats_{now, now} {}
+  Bulletins(const Parts& parts, Time now)
+      : parts_(parts), near_beats_{now, now}, far_beats_{now, now} {}
 
   // ---- something is to be said before its time ----
   void beat_soon() { near_beats_.next = 0; }
@@ -72,7 +71,6 @@ class Bulletins {
   Duration lease_interval() const;
 
   const Parts parts_;
-  const Pace pace_;
   std::uint64_t beat_ = 0;
   Schedule near_beats_;  // These go to the members of this site.
   Schedule far_beats_;

@@ -37,8 +37,7 @@ raft::Config log_config(const MemberConfig& config, const Replica& replica) {
   log.election_spread = std::max(1u, place_of(state.last_node()) / kLastNode);
   log.random_seed = config.random_seed;
   log.mistakes = config.mistakes;
-  log.saves_messages =
-      config.pace == Pace::kQuick && state.nodes().size() >= kNodesThatSaveMessages;
+  log.saves_messages = state.nodes().size() >= kNodesThatSaveMessages;
   log.copy_of = [&entries = replica.entries()](const pb::LogEntry& entry) {
     return entries.keep(entry).entry;
   };

@@ -50,7 +50,7 @@ Member::Service::Service(const MemberConfig& config, const Recovered& recovered,
       leadership_(config_, peers_, detector_, last_seen_, replica_, raft_),
       bulletins_({peers_, replica_, raft_, detector_, local_, history_, lease_, pauses_,
                   config.boot_incarnation},
-                 config.pace, now),
+                 now),
       now_(now),
       promised_(now),
       has_void_state_(raft_.is_void() && raft_.last_index() > 0) {
@@ -156,7 +156,7 @@ QuorumView Member::Service::quorum(Time now) const {
 
 // A node in a ring hears only its neighbours, and so cannot count the votes.
 void Member::Service::watch_quorum() {
-  if (!reports_pauses() || state().ring()) return;
+  if (!serves() || state().ring()) return;
   const bool has_votes =
       (now_ >= counts_votes_until_ && has_quorum(now_)) || quorum(now_).has_votes();
   quorum_gaps_.observe(has_votes, wall_time());
@@ -192,7 +192,7 @@ void Member::Service::take(const GuestReport& event) {
   report.error = state().names().in_message(report.error);
   if (version_in_force(state()) < ApplyVersion::kWitnesses) report.history.clear();
   local_.take(report, wall_time() + state().cluster().passed_ns());
-  if (reports_pauses()) pauses_.take_history(report, now_);
+  if (serves()) pauses_.take_history(report, now_);
   if (report.epoch.recovery < peers_.recovery_epoch()) local_.end_if_inherited(report, *out_);
 }
 
@@ -205,13 +205,13 @@ void Member::Service::take(const TransferReport& event) {
 }
 
 void Member::Service::take(const GuestPause& event) {
-  if (!reports_pauses() || failed_ || leaving_) return;
+  if (!serves() || failed_ || leaving_) return;
   pauses_.take(event, now_);
   promised_ = std::min(promised_, pauses_.next_deadline());
 }
 
 void Member::Service::take(const StorageSilence& event) {
-  if (!reports_pauses() || failed_ || leaving_) return;
+  if (!serves() || failed_ || leaving_) return;
   pauses_.take(event, now_);
   local_.take(event, state(), *out_);
 }
@@ -219,7 +219,7 @@ void Member::Service::take(const StorageSilence& event) {
 // Older releases cannot record a wait.
 void Member::Service::hand_over_pause_rules() {
   PauseRules rules{config_.wall_time_origin_ns + state().cluster().passed_ns()};
-  if (reports_pauses() && version_in_force(state()) >= ApplyVersion::kWitnesses)
+  if (serves() && version_in_force(state()) >= ApplyVersion::kWitnesses)
     rules.wait_threshold = state().cluster_dword("GuestWaitThreshold") * kMillisecond;
   if (std::exchange(pause_rules_, rules) != rules) out_->pause_rules = rules;
 }
@@ -366,7 +366,7 @@ void Member::Service::receive_evidence(const pb::PeerMessage::Evidence& evidence
   last_seen_.exit_reported(evidence.node(), evidence.instance(), wall_time(),
                            state().heartbeat_intervals().longest());
   // One that was asked to stop may be the first of all: nobody is to take its VMs in a hurry.
-  if (evidence.left() || config_.pace != Pace::kQuick) return;
+  if (evidence.left()) return;
   killed_.emplace(evidence.node(), evidence.instance());
   replace_killed_leader();
 }
@@ -482,7 +482,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   if (applied.cluster_properties) local_.properties_changed(state(), *out_);
   if (command->has_request() || command->has_raise_level()) hand_over_pause_rules();
   last_seen_.entry_applied(command->wall_time_ns());
-  if (reports_pauses()) {
+  if (serves()) {
     for (const std::string& vm : applied.ended_outages) {
       pauses_.outages_changed(*state().vm(vm), now_);
     }
@@ -510,7 +510,7 @@ void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   lease_.applied(replica_.applied());
   hand_over_pause_rules();
   local_.reconcile_all(state(), lease_, now_, *out_);
-  if (reports_pauses()) {
+  if (serves()) {
     for (const auto& [name, vm] : state().vms()) pauses_.outages_changed(*vm, now_);
   }
   out_->trace.push_back({"snapshot-installed", std::to_string(replica_.applied())});

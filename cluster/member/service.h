@@ -114,7 +114,6 @@ class Member::Service {
   void lease_changed(Time before);
   void give_lease_up();
   void serve_clients();
-  bool reports_pauses() const { return config_.pace == Pace::kQuick && serves(); }
   void report_pauses();
   void hand_over_pause_rules();
   void watch_quorum();

@@ -32,24 +32,8 @@ std::vector<Form> all_forms() {
   return all;
 }
 
-bool is_in_version_1(const Form& verb) {
-  const bool writes_group =
-      verb.verb() == "group lock" || verb.verb() == "group unlock" || verb.verb() == "group owners";
-  return !writes_group && !is_of_cluster(verb.verb());
-}
-
-bool is_in_version_1(const Form& verb, const Argument& option) {
-  return !is_of_launcher(verb.verb()) || option.name().ends_with("-quorum") ||
-         option.name() == "--service" || verb.verb() == "node restart";
-}
-
 Error bad_action(std::string text, std::string next) {
   return {Code::kInvalidParameter, std::move(text), std::move(next)};
-}
-
-Error needs_version_2(const std::string& what) {
-  return bad_action(what + " needs version 2 of the scenario language.",
-                    "Begin the file with failsim: 2");
 }
 
 // ---- The line -----------------------------------------------------------------------------------
@@ -127,9 +111,8 @@ Error unknown_option(const Form& verb, const std::string& typed) {
 // Reads the words of a line one after another; `at` follows.
 class Line {
  public:
-  Line(const std::vector<std::string>& words, std::vector<std::size_t> offsets, std::size_t* at,
-       Version version)
-      : words_(words), offsets_(std::move(offsets)), at_(at), version_(version) {}
+  Line(const std::vector<std::string>& words, std::vector<std::size_t> offsets, std::size_t* at)
+      : words_(words), offsets_(std::move(offsets)), at_(at) {}
 
   Result<Action> read(const Form& verb);
 
@@ -143,7 +126,6 @@ class Line {
   const std::vector<std::string>& words_;
   const std::vector<std::size_t> offsets_;
   std::size_t* at_;
-  const Version version_;
   std::size_t next_ = 0;
   bool takes_options_ = true;  // until the word "--"
 };
@@ -156,12 +138,11 @@ std::optional<Error> Line::take_option(const Form& verb, Action& action) {
     name = name.substr(0, equals);
   }
   const Argument* option = find_option(verb, name);
-  if (option == nullptr && version_ != Version::k1 && words_[next_] == "--no-wait") {
+  if (option == nullptr && words_[next_] == "--no-wait") {
     ++next_;  // no action waits for its task
     return std::nullopt;
   }
   if (option == nullptr) return unknown_option(verb, name);
-  if (version_ == Version::k1 && !is_in_version_1(verb, *option)) return needs_version_2(name);
   if (action.has(name)) return bad_action(name + " is given twice.", "Give it once.");
   if (option->is_flag()) {
     if (value) return bad_action(name + " takes no value.", "Remove the value.");
@@ -183,14 +164,13 @@ std::optional<Error> Line::take_option(const Form& verb, Action& action) {
 std::optional<Error> Line::take(const Form& verb, Action& action) {
   note();
   const std::string& word = words_[next_];
-  if (takes_options_ && version_ != Version::k1 && word == "--") {
+  if (takes_options_ && word == "--") {
     takes_options_ = false;
     ++next_;
     return std::nullopt;
   }
   if (takes_options_ && word.starts_with("--")) return take_option(verb, action);
-  const bool takes_several =
-      version_ != Version::k1 && !verb.words.empty() && verb.words.back().said.several();
+  const bool takes_several = !verb.words.empty() && verb.words.back().said.several();
   if (action.words.size() == verb.words.size() && !takes_several) {
     return bad_action(
         "`" + verb.verb() + "` does not take the extra argument \"" + shortened(word) + "\".",
@@ -211,7 +191,7 @@ Result<Action> Line::read(const Form& verb) {
     if (auto error = take(verb, action)) return *error;
   }
   if (at_ != nullptr) *at_ = 0;
-  const bool has_default_name = version_ != Version::k1 && action.verb == "node add";
+  const bool has_default_name = action.verb == "node add";
   if (action.words.size() < verb.words.size() && !has_default_name) {
     const std::string missing = verb.words[action.words.size()].name();
     return bad_action("`" + action.verb + "` needs " + missing + ".", "Add it.");
@@ -241,28 +221,23 @@ const Form* find_action(std::string_view verb) {
   return found == action_forms().end() ? nullptr : &*found;
 }
 
-Result<Action> parse_action(std::string_view text, std::size_t* at, Version version) {
+Result<Action> parse_action(std::string_view text, std::size_t* at) {
   if (at != nullptr) *at = 0;
   std::vector<std::size_t> offsets;
-  auto split =
-      version == Version::k1 ? split_words(text, &offsets) : split_shell_words(text, &offsets);
+  auto split = split_shell_words(text, &offsets);
   if (!split) return split.error();
   std::vector<std::string> words = split.take();
-  if (version != Version::k1 && !words.empty() && words.front() == "failsim") {
+  if (!words.empty() && words.front() == "failsim") {
     words.erase(words.begin());
     offsets.erase(offsets.begin());
   }
   expand_alias(words, offsets);
   const Form* verb = verb_of(words);
   if (verb == nullptr) return unknown_verb(words);
-  if (version == Version::k1 && !is_in_version_1(*verb)) {
-    return needs_version_2("`" + verb->verb() + "`");
-  }
-  return Line(words, std::move(offsets), at, version).read(*verb);
+  return Line(words, std::move(offsets), at).read(*verb);
 }
 
-std::string action_text(const Action& action, Version version) {
-  if (version == Version::k1) return to_text(action);
+std::string action_text(const Action& action) {
   std::vector<std::string> options;
   for (const auto& [name, value] : action.options) {
     options.push_back(name);

@@ -7,14 +7,9 @@
 #include <vector>
 
 #include "cluster/base/error.h"
-#include "cluster/base/time.h"
 #include "cluster/request/typed.h"
-#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
-
-// How long `node stop` may move VMs away in version 1.
-inline constexpr Duration kDrainLimit = 60 * kSecond;
 
 using Action = request::Typed;
 
@@ -34,10 +29,8 @@ const request::Form* find_action(std::string_view verb);
 // "migrate web --to node-2 --bandwidth 4MiB/s". Unknown verb or option, missing or surplus words,
 // values that do not parse: kInvalidParameter with a sentence and the nearest valid word; `at` gets
 // the offset of the error in bytes.
-Result<Action> parse_action(std::string_view text, std::size_t* at = nullptr,
-                            Version version = Version::k1);
-// Returns the line that parse_action reads back to the same action. Version 1 has no way to write
-// a double quote.
-std::string action_text(const Action& action, Version version);
+Result<Action> parse_action(std::string_view text, std::size_t* at = nullptr);
+// Returns the line that parse_action reads back to the same action.
+std::string action_text(const Action& action);
 
 }  // namespace failsim::scenario

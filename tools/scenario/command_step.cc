@@ -33,7 +33,6 @@ struct CommandArguments {
   }
 
   std::vector<std::string> words;
-  Version version;
   const ClusterNames& names;
 };
 
@@ -53,7 +52,7 @@ Result<Effect> inject_step(CommandArguments& arguments) {
   // As on the command line, the first word may contain the whole fault.
   std::string line = words.front();
   for (std::size_t i = 1; i < words.size(); ++i) line += " " + quoted_word(words[i]);
-  Result<fault::Order> order = parse_fault(line, arguments.version, arguments.names);
+  Result<fault::Order> order = parse_fault(line, arguments.names);
   if (!order) return order.error();
   return Effect(Inject{order.take(), ""});
 }
@@ -84,7 +83,7 @@ Result<Effect> expect_step(CommandArguments& arguments) {
     return wrong_arguments("wait CONDITION [--timeout DURATION]");
   std::string text;
   for (const std::string& word : arguments.words) text += word + " ";
-  Result<Condition> condition = parse_condition(text, nullptr, arguments.version, arguments.names);
+  Result<Condition> condition = parse_condition(text, nullptr, arguments.names);
   if (!condition) return condition.error();
   return Effect(Expect{condition.take(), timeout.value()});
 }
@@ -137,9 +136,9 @@ bool take_command_name(std::vector<std::string>& words, std::string_view name) {
 
 }  // namespace
 
-Result<Effect> parse_command(const std::string& text, std::size_t& at, Version version,
+Result<Effect> parse_command(const std::string& text, std::size_t& at,
                              const ClusterNames& names) {
-  Result<Action> action = parse_action(text, &at, version);
+  Result<Action> action = parse_action(text, &at);
   if (action) {
     Do done{action.take(), Do::Answer::kAccepted, ""};
     use_own_names(done.action, names);
@@ -147,7 +146,7 @@ Result<Effect> parse_command(const std::string& text, std::size_t& at, Version v
   }
   auto words = split_shell_words(text);
   if (!words) return action.error();
-  CommandArguments arguments{words.take(), version, names};
+  CommandArguments arguments{words.take(), names};
   take_command_name(arguments.words, "failsim");
   for (const auto& [name, convert] : kStepCommands) {
     if (take_command_name(arguments.words, name)) return convert(arguments);

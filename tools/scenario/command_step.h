@@ -13,7 +13,7 @@ inline constexpr char kDefaultWaitTimeout[] = "30s";
 
 // Returns kInvalidParameter with the reason if the command cannot be a step. `at` gets the offset
 // of the error in bytes.
-Result<Effect> parse_command(const std::string& text, std::size_t& at, Version version,
+Result<Effect> parse_command(const std::string& text, std::size_t& at,
                              const ClusterNames& names = {});
 
 }  // namespace failsim::scenario

@@ -4,9 +4,6 @@
 //   vm(web).state in [Running, Paused]  cluster.leader != none       cluster.quorum
 //   migration(web).round >= 3           fault(cut).active            not vm(web).executing
 //   A and B, A or B, not (A or B)
-//
-// Version 2 adds:
-//
 //   vm(web).owner != vm(db).owner       count(vm(*).executing) >= 2   event(1135, node-2).occurred
 //   node(node-1).state == Isolated      group(web).status has LOCKED_MODE
 //
@@ -23,7 +20,6 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/names.h"
-#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
@@ -63,7 +59,7 @@ struct Condition {
 // kInvalidParameter with a sentence, the nearest valid word, and the offset of the error in bytes
 // in `at` if given.
 Result<Condition> parse_condition(std::string_view text, std::size_t* at = nullptr,
-                                  Version version = Version::k1, const ClusterNames& names = {});
+                                  const ClusterNames& names = {});
 std::string to_text(const Condition& condition);
 std::string to_text(const Operand& operand);
 // "vm(web)", or "vm(\"SQL Server\")".

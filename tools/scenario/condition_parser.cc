@@ -12,7 +12,6 @@
 namespace failsim::scenario {
 namespace {
 
-// The last one came with version 2.
 constexpr std::array<std::string_view, 8> kOperators = {
     "==", "!=", "<=", ">=", "<", ">", "in", "has"};
 
@@ -31,8 +30,7 @@ const std::string& name_of(const Operand& operand) {
 // Recursive descent over the text; the first error ends it.
 class Parser {
  public:
-  Parser(std::string_view text, Version version, const ClusterNames& names)
-      : text_(text), version_(version), names_(names) {}
+  Parser(std::string_view text, const ClusterNames& names) : text_(text), names_(names) {}
 
   std::optional<Condition> parse();
   const Error& error() const { return error_; }
@@ -56,9 +54,8 @@ class Parser {
   bool right_side(const OperandType& type, Comparison& comparison);
 
   bool is_quote(std::size_t at) const {
-    return at < text_.size() && (text_[at] == '"' || (text_[at] == '\'' && is_typed()));
+    return at < text_.size() && (text_[at] == '"' || text_[at] == '\'');
   }
-  bool is_typed() const { return version_ != Version::k1; }
 
   void skip_spaces() {
     while (next_ < text_.size() && text_[next_] == ' ') ++next_;
@@ -78,7 +75,6 @@ class Parser {
   }
 
   const std::string_view text_;
-  const Version version_;
   const ClusterNames& names_;
   bool is_in_count_ = false;
   std::size_t next_ = 0;
@@ -210,8 +206,7 @@ std::string_view Parser::object() {
 
 bool Parser::operation(const OperandType& type, Comparison& comparison) {
   skip_spaces();
-  const std::vector<std::string_view> known(kOperators.begin(),
-                                            kOperators.end() - (is_typed() ? 0 : 1));
+  const std::vector<std::string_view> known(kOperators.begin(), kOperators.end());
   for (const std::string_view op : known) {
     if (!text_.substr(next_).starts_with(op)) continue;
     const std::size_t end = next_ + op.size();
@@ -262,7 +257,7 @@ bool Parser::right_side(const OperandType& type, Comparison& comparison) {
   if (comparison.op == "in") return values(type, comparison);
   skip_spaces();
   const std::size_t begin = next_;
-  if (!is_typed() || comparison.op == "has" || !begins_with_operand(text_.substr(begin))) {
+  if (comparison.op == "has" || !begins_with_operand(text_.substr(begin))) {
     return value(type, comparison);
   }
   const std::optional<OperandType> other = operand(comparison.other.emplace());
@@ -274,7 +269,7 @@ bool Parser::right_side(const OperandType& type, Comparison& comparison) {
 bool Parser::field(Operand& made) {
   std::vector<std::string_view> known;
   for (const Field& other : fields()) {
-    if (other.subject == made.subject && other.since <= version_) known.push_back(other.name);
+    if (other.subject == made.subject) known.push_back(other.name);
   }
   if (!take('.')) {
     return fail(next_, "A field of " + made.subject + " is missing.",
@@ -287,9 +282,7 @@ bool Parser::field(Operand& made) {
     return fail(begin, "\"" + made.subject + "\" has no field \"" + shortened(made.field) + "\".",
                 did_you_mean(made.field, known, "Its fields are " + list_of(known) + "."));
   }
-  if (found->since <= version_) return true;
-  return fail(begin, made.subject + "." + made.field + " needs version 2 of the scenario language.",
-              "Begin the file with failsim: 2");
+  return true;
 }
 
 // "count(vm(*).executing)", from behind the word count.
@@ -315,16 +308,15 @@ bool Parser::count(Operand& made) {
 std::optional<OperandType> Parser::operand(Operand& made) {
   skip_spaces();
   const std::size_t begin = next_;
-  const bool is_read =
-      is_typed() && take_word("count") ? count(made) : subject(made) && field(made);
+  const bool is_read = take_word("count") ? count(made) : subject(made) && field(made);
   if (!is_read) return std::nullopt;
   use_own_names(made, names_);
-  if (!is_in_count_ && is_typed() && wildcard_kind(made)) {
+  if (!is_in_count_ && wildcard_kind(made)) {
     fail(begin, "* can stand for an object only inside count().",
          "Write it like: count(vm(*).state == Running) >= 2");
     return std::nullopt;
   }
-  Result<OperandType> type = OperandType::of(made, version_);
+  Result<OperandType> type = OperandType::of(made);
   if (type) return type.take();
   fail(begin, type.error());
   return std::nullopt;
@@ -351,9 +343,9 @@ std::optional<Condition> Parser::comparison() {
 
 }  // namespace
 
-Result<Condition> parse_condition(std::string_view text, std::size_t* at, Version version,
+Result<Condition> parse_condition(std::string_view text, std::size_t* at,
                                   const ClusterNames& names) {
-  Parser parser(text, version, names);
+  Parser parser(text, names);
   std::optional<Condition> condition = parser.parse();
   if (condition) return std::move(*condition);
   if (at != nullptr) *at = parser.at();

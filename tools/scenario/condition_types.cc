@@ -28,9 +28,8 @@ bool begins_with_operand(std::string_view text) {
   });
 }
 
-Result<OperandType> OperandType::of(const Operand& operand, Version version) {
+Result<OperandType> OperandType::of(const Operand& operand) {
   OperandType type;
-  type.version_ = version;
   type.name_ = "A count";
   if (operand.counted) return type;
   type.name_ = operand.subject + "." + operand.field;
@@ -42,7 +41,7 @@ Result<OperandType> OperandType::of(const Operand& operand, Version version) {
       return selector.error();
     }
   }
-  if (operand.subject != "property" || version == Version::k1) return type;
+  if (operand.subject != "property") return type;
   const auto path = parse_property_path(operand.object);
   if (!path) return path.error();
   type.property_ = path.value().spec;
@@ -56,12 +55,9 @@ Result<OperandType> OperandType::of(const Operand& operand, Version version) {
 std::optional<Error> OperandType::operator_refused(std::string_view op) const {
   if ((op[0] == '<' || op[0] == '>') && !is_numeric() && type_ != FieldType::kDuration) {
     const std::string name(property_ == nullptr ? field_->name : property_->name);
-    const bool is_untyped = field_->subject == "property" && version_ == Version::k1;
     return Error{Code::kInvalidParameter,
                  "\"" + name + "\" is not a number, so it cannot be compared by size.",
-                 is_untyped
-                     ? "Version 1 compares properties as text. Begin the file with failsim: 2"
-                     : "Compare it with ==, != or in."};
+                 "Compare it with ==, != or in."};
   }
   if (op != "has" || type_ == FieldType::kStatus || (is_numeric() && property_ != nullptr)) {
     return std::nullopt;
@@ -106,20 +102,17 @@ Result<std::string> OperandType::canonical_value(const std::string& typed,
     if (!value) return impossible(typed, value.error().next);
     return to_text(value.value());
   }
-  if (version_ != Version::k1 && type_ == FieldType::kCode) {
-    const auto code = parse_error_code(typed, version_);
+  if (type_ == FieldType::kCode) {
+    const auto code = parse_error_code(typed);
     if (!code) return code.error();
     return code_name(code.value());
   }
-  const bool is_status = status_bit_of_state(field_->subject, field_->name, typed) != 0;
-  if (is_status && version_ != Version::k1) return typed;
-  if (is_status) return impossible(typed, "Version 2 has this state. Begin with failsim: 2");
+  if (status_bit_of_state(field_->subject, field_->name, typed) != 0) return typed;
   if (auto text = canonical(*field_, typed)) return std::move(*text);
   std::vector<std::string_view> known(field_->choices.begin(), field_->choices.end());
   const auto bits = status_bits(ObjectKind::kNode);
   for (const auto& [name, bit] : bits) {
-    const bool is_state = status_bit_of_state(field_->subject, field_->name, name) != 0;
-    if (is_state && version_ != Version::k1) known.push_back(name);
+    if (status_bit_of_state(field_->subject, field_->name, name) != 0) known.push_back(name);
   }
   std::string range = "Give true or false.";
   if (type_ == FieldType::kChoice) range = "It is one of: " + list_of(known) + ".";

@@ -11,15 +11,14 @@
 
 namespace failsim::scenario {
 
-// Returns true if version 2 reads the text as an operand, such as "cluster.leader", and not as a
-// value.
+// Returns true if the text is an operand, such as "cluster.leader", and not a value.
 bool begins_with_operand(std::string_view text);
 
 class OperandType {
  public:
-  // The subject and field of the operand must exist. In version 2, this returns an error for a
-  // property or event that does not exist. In version 1, every property is text.
-  static Result<OperandType> of(const Operand& operand, Version version);
+  // The subject and field of the operand must exist. Returns an error for a property or event that
+  // does not exist.
+  static Result<OperandType> of(const Operand& operand);
 
   bool is_flag() const { return type_ == FieldType::kFlag; }
   bool is_node() const { return type_ == FieldType::kNode; }
@@ -37,11 +36,10 @@ class OperandType {
   std::optional<Error> add_bits(const std::string& typed, Comparison& comparison) const;
   Error impossible(const std::string& typed, std::string next) const;
 
-  Version version_ = Version::k1;
   FieldType type_ = FieldType::kNumber;
   std::string name_;                        // for messages: "vm.state"
   const Field* field_ = nullptr;            // null for a count
-  const PropertySpec* property_ = nullptr;  // only in version 2
+  const PropertySpec* property_ = nullptr;  // null unless the subject is a property
   ObjectKind status_of_ = ObjectKind::kVm;  // the object of a kStatus
 };
 

@@ -79,7 +79,7 @@ void Follower::perform(const Do& done, const Position& position) {
   const Action& action = done.action;
   const bool may_stay_on = action.has("--service") || action.has("--no-wait") || action.has("--delay");
   if (may_stay_on || (verb != "node stop" && verb != "node kill")) return;
-  const bool may_be_refused = scenario_.version != Version::k1 && verb == "node stop";
+  const bool may_be_refused = verb == "node stop";
   if (is_wanted || (done.answer == Do::Answer::kAny && !may_be_refused)) down_[node] = {"", kNever};
 }
 

@@ -8,9 +8,7 @@
 
 namespace failsim::scenario {
 
-Result<fault::Order> parse_fault(const std::string& text, Version version,
-                                 const ClusterNames& names) {
-  if (version == Version::k1) return fault::parse_order(text, names);
+Result<fault::Order> parse_fault(const std::string& text, const ClusterNames& names) {
   const auto words = split_shell_words(text);
   if (!words) return words.error();
   std::string line;
@@ -28,14 +26,12 @@ Result<fault::Order> parse_fault(const std::string& text, Version version,
                "Leave evidence=reported out, or use the fault kill."};
 }
 
-std::string fault_text(const fault::Order& order, Version version) {
-  std::string line = fault::to_text(order);
-  if (version == Version::k1) return line;
-  return join_shell_words(split_words(line).value());
+std::string fault_text(const fault::Order& order) {
+  return join_shell_words(split_words(fault::to_text(order)).value());
 }
 
-fault::Order fault_to_inject(fault::Order order, Version version) {
-  if (version == Version::k1 || !fault::cuts_power(order.kind->effect)) return order;
+fault::Order fault_to_inject(fault::Order order) {
+  if (!fault::cuts_power(order.kind->effect)) return order;
   const fault::Parameter& evidence = *fault::find_parameter(*order.kind, "evidence");
   order.values[static_cast<std::size_t>(&evidence - order.kind->parameters.data())] =
       std::ranges::find(evidence.choices, "silent") - evidence.choices.begin();

@@ -1,20 +1,17 @@
-// The parts of a `fault` step that depend on the version of the scenario language.
+// Reads, writes and completes the fault of a `fault` step.
 #pragma once
 
 #include <string>
 
 #include "cluster/fault/order.h"
-#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
-// Version 2 accepts the quoting of a shell, and rejects a power failure with evidence=reported.
-Result<fault::Order> parse_fault(const std::string& text, Version version,
-                                 const ClusterNames& names = {});
+// Accepts the quoting of a shell, and rejects a power failure with evidence=reported.
+Result<fault::Order> parse_fault(const std::string& text, const ClusterNames& names = {});
 // Returns the line that parse_fault reads back to the same fault.
-std::string fault_text(const fault::Order& order, Version version);
-// Returns the fault that a runner injects. In version 2, nothing reports a power failure to the
-// other nodes.
-fault::Order fault_to_inject(fault::Order order, Version version);
+std::string fault_text(const fault::Order& order);
+// Returns the fault that a runner injects. Nothing reports a power failure to the other nodes.
+fault::Order fault_to_inject(fault::Order order);
 
 }  // namespace failsim::scenario

@@ -36,8 +36,8 @@ std::vector<Field> observed_fields() {
       {"vm", "executes_on", kNode, {}, false, "The node on which the guest is running."},
       {"vm", "counter", kNumber, {}, false, "The counter of the running guest."},
       {"vm", "boot", kNumber, {}, false, "How often the guest has booted."},
-      {"vm", "downtime", kDuration, {}, false, "The total length of its outages.", Version::k2},
-      {"vm", "restarts", kNumber, {}, false, "How many outages ended in a boot.", Version::k2},
+      {"vm", "downtime", kDuration, {}, false, "The total length of its outages."},
+      {"vm", "restarts", kNumber, {}, false, "How many outages ended in a boot."},
       field_of("migration", "state", model::kVm, "migration_state"),
       field_of("migration", "reason", model::kVm, "migration_failure_reason"),
       {"migration", "round", kNumber, {}, false, "The number of completed pre-copy rounds."},
@@ -74,14 +74,8 @@ std::vector<Field> observed_fields() {
        "The job's state after RequestStateChange."},
       {"property", "value", kText, {}, false, "The value as `property get` shows it."},
       {"fault", "active", kFlag, {}, false, "The fault with this label is active."},
-      {"event", "occurred", kFlag, {}, false, "It occurred since the first step.", Version::k2},
-      {"event",
-       "count",
-       kNumber,
-       {},
-       false,
-       "How often it occurred since the first step.",
-       Version::k2},
+      {"event", "occurred", kFlag, {}, false, "It occurred since the first step."},
+      {"event", "count", kNumber, {}, false, "How often it occurred since the first step."},
   };
 }
 
@@ -242,9 +236,9 @@ std::optional<std::uint64_t> parse_unsigned(std::string_view text) {
   return error == std::errc() && stop == end ? std::optional(number) : std::nullopt;
 }
 
-Result<Code> parse_error_code(std::string_view text, Version version) {
+Result<Code> parse_error_code(std::string_view text) {
   if (const std::optional<Code> named = code_named(text)) return *named;
-  const auto number = version == Version::k1 ? std::nullopt : parse_unsigned(text);
+  const auto number = parse_unsigned(text);
   std::vector<std::string_view> known;
   for (const DeclaredError& error : declared_errors()) {
     if (number == static_cast<std::uint64_t>(error.code)) return error.code;

@@ -13,7 +13,6 @@
 #include "cluster/base/error.h"
 #include "cluster/property/property_table.h"
 #include "node/model/model.h"
-#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
@@ -35,7 +34,6 @@ struct Field {
   std::span<const std::string_view> choices = {};
   bool is_virtual_only = false;
   std::string_view help;
-  Version since = Version::k1;
   // The class is null if the runner observes the field. The property is null for `exists`.
   const model::Class* of = nullptr;
   const model::Property* property = nullptr;
@@ -78,8 +76,8 @@ bool is_outcome_field(std::string_view subject, std::string_view field);
 
 // Parses a decimal or hexadecimal (0x) number.
 std::optional<std::uint64_t> parse_unsigned(std::string_view text);
-// Returns the declared error with this name or, in version 2, with this number.
-Result<Code> parse_error_code(std::string_view text, Version version);
+// Returns the declared error with this name or number.
+Result<Code> parse_error_code(std::string_view text);
 
 // Returns the name of a state as a condition spells it: "Data Transfer" becomes "DataTransfer".
 inline std::string without_spaces(std::string_view text) {

@@ -80,10 +80,8 @@ Complaint hit_nothing(const Inject& inject) {
                         " before the fault or the last step ended."};
 }
 
-std::optional<Complaint> judge_idle(const Reaction& reaction, Version version) {
-  if (version == Version::k1 || !std::holds_alternative<Inject>(reaction.effect)) {
-    return std::nullopt;
-  }
+std::optional<Complaint> judge_idle(const Reaction& reaction) {
+  if (!std::holds_alternative<Inject>(reaction.effect)) return std::nullopt;
   return Complaint{"inject",
                    "The fault of this reaction was not injected before the last step "
                    "ended. Its trigger is " +

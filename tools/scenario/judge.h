@@ -27,6 +27,6 @@ Complaint never_came(const Condition& when, Duration within, const std::string& 
 // For a fault that waits for a failpoint or an operation that never came.
 Complaint hit_nothing(const Inject& inject);
 // For a reaction that never ran. Returns nothing unless that makes the run inconclusive.
-std::optional<Complaint> judge_idle(const Reaction& reaction, Version version);
+std::optional<Complaint> judge_idle(const Reaction& reaction);
 
 }  // namespace failsim::scenario

@@ -242,9 +242,7 @@ void Linter::check_action(const Do& done, const Position& position) {
   if (done.answer != Do::Answer::kAccepted && !is_of_launcher(done.action.verb)) return;
   if (is_of_cluster(done.action.verb) || done.action.words.size() < verb->words.size()) return;
   const auto misuse = request::usage_error(done.action);
-  // Version 1 leaves a witness that forces quorum to the runner.
-  const bool is_checked = scenario_.version == Version::k1 ? done.action.has("--prevent-quorum")
-                                                           : done.answer == Do::Answer::kAccepted;
+  const bool is_checked = done.answer == Do::Answer::kAccepted;
   if (misuse && is_checked) add(position, misuse->message, misuse->next);
   if (is_of_launcher(done.action.verb) && is_witness(node_named(done.action.words[0]))) return;
   if (request::group_writes(done.action)) {
@@ -344,7 +342,7 @@ void Linter::check_fault_can_run(const fault::Order& order, const Position& posi
 
 void Linter::check_operand(const Operand& operand, const Position& position) {
   if (operand.counted) return;
-  if (scenario_.version == Version::k1 || !wildcard_kind(operand)) check_object(operand, position);
+  if (!wildcard_kind(operand)) check_object(operand, position);
   const Field* field = find_field(operand.subject, operand.field);
   if (field == nullptr) {
     add(position, "\"" + operand.subject + "\" has no field \"" + operand.field + "\".",

@@ -61,7 +61,6 @@ std::vector<Field> model_fields() {
       }
       if (names.scenario == names.json) continue;
       all.push_back(field_of(type.name, names.json, type, names.json));
-      all.back().since = Version::k2;
     }
   }
   return all;
@@ -77,7 +76,6 @@ Field field_of(std::string_view subject, std::string_view name, const model::Cla
               .of = &type,
               .property = &property};
   if (field.type == FieldType::kChoice) field.choices = choices_of(*property.type.enumeration);
-  if (field.type == FieldType::kStatus) field.since = Version::k2;
   return field;
 }
 

@@ -195,7 +195,6 @@ void NameLinter::check_object(const Operand& comparison, const Position& positio
     add(position, "A property has to be named together with its object.",
         "Write it like property(web/StartMemory).");
   }
-  if (scenario_.version == Version::k1) return;
   if (subject == "group" || subject == "resource" || subject == "volume") {
     check_can_exist({*object_kind_named(subject), object}, position);
   }

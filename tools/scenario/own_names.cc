@@ -52,12 +52,6 @@ bool is_replaced(const Scenario& scenario, NodeId node) {
   });
 }
 
-Error reuse_needs_version_2(const std::string& node) {
-  return {Code::kInvalidParameter,
-          "In version 1 of the scenario language, the evicted " + node + " cannot be added again.",
-          "Begin the file with failsim: 2"};
-}
-
 void use_own_names(Action& action, const ClusterNames& names) {
   const request::Form* form = find_action(action.verb);
   if (form == nullptr) return;

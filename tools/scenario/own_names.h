@@ -17,6 +17,5 @@ void use_own_names_in_setup(Scenario& scenario, const ClusterNames& names);
 // Returns true if a step adds a node under the name of this first node. Such a node has no writer,
 // because its properties are deleted.
 bool is_replaced(const Scenario& scenario, NodeId node);
-Error reuse_needs_version_2(const std::string& node);
 
 }  // namespace failsim::scenario

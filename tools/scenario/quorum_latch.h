@@ -1,4 +1,4 @@
-// Computes `cluster.quorum` for version 2.
+// Computes `cluster.quorum`.
 //
 // During an election no node follows a leader, although the cluster still has quorum. The latch
 // therefore stays set while a majority of the votes is reachable and the election is not overdue.

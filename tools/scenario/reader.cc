@@ -58,12 +58,6 @@ Result<bool> flag(const std::string& text) {
   return refused("\"" + shortened(text) + "\" is neither true nor false.", "Give one of them.");
 }
 
-Result<Pace> pace(const std::string& text) {
-  if (text == "plain") return Pace::kPlain;
-  if (text == "quick") return Pace::kQuick;
-  return refused("\"" + shortened(text) + "\" is not a pace.", "Give plain or quick.");
-}
-
 // "1%" or "2.5%" as per mille.
 Result<std::uint64_t> share(const std::string& text) {
   const std::string next = "Write it like 2% or 0.5%.";
@@ -152,7 +146,6 @@ class Reader {
  private:
   void read_scenario(const YAML::Node& root);
   void read_version(Mapping& root);
-  bool needs_version_2(const YAML::Node& node, const std::string& what);
   std::optional<std::uint32_t> read_count_or_names(Mapping& root, const std::string& key,
                                                    std::uint32_t most, NameObjects name_objects);
   void read_topology(Mapping& root);
@@ -177,30 +170,19 @@ class Reader {
 
 void Reader::read_version(Mapping& root) {
   const std::optional<std::string> version = root.text("failsim");
-  const std::string latest = std::to_string(static_cast<int>(kLatestVersion));
-  scenario_.version = version == "1" ? Version::k1 : kLatestVersion;
-  if (scenario_.version != Version::k1) scenario_.topology.pace = Pace::kQuick;
   if (!version) {
     if (!root.has("failsim")) {
       problems_.add(root.position(), "The version of the language is missing.",
-                    "Begin with failsim: " + latest);
+                    "Begin with failsim: 2");
     }
     return;
   }
-  if (*version == "1" || *version == latest) return;
-  problems_.add(
-      root.take("failsim"),
-      refused("The scenario is for version " + shortened(*version) +
-                  " of the language, and this failsim reads versions 1 and " + latest + ".",
-              "Run it with a failsim that reads it, or bring it up to date."));
-}
-
-// Reports a key of version 2 in a file of version 1.
-bool Reader::needs_version_2(const YAML::Node& node, const std::string& what) {
-  if (!node.IsDefined() || scenario_.version != Version::k1) return false;
-  problems_.add(position_of(node), what + " needs version 2 of the scenario language.",
-                "Begin the file with failsim: 2");
-  return true;
+  scenario_.names_version_1 = *version == "1";
+  if (*version == "1" || *version == "2") return;
+  problems_.add(root.take("failsim"),
+                refused("The scenario is for version " + shortened(*version) +
+                            " of the language, and this failsim reads version 2.",
+                        "Run it with a failsim that reads it, or bring it up to date."));
 }
 
 void Reader::read_settings(const YAML::Node& node) {
@@ -301,20 +283,18 @@ void Reader::read_topology(Mapping& root) {
                       [&](Duration quantum) { topology.guest_quantum = quantum; });
   root.read<std::uint64_t>("compact-every", count(1, 1'000'000),
                            [&](std::uint64_t entries) { topology.compact_every = entries; });
-  root.read<Pace>("pace", pace, [&](Pace chosen) { topology.pace = chosen; });
-  if (!needs_version_2(root.take("profile"), "A profile")) {
-    root.read<std::string>("profile", profile,
-                           [&](const std::string& name) { topology.settings["Profile"] = name; });
+  if (root.has("pace")) {
+    problems_.add(root.position_of_key("pace"),
+                  "The key pace no longer exists: every scenario runs the protocol of real nodes.",
+                  "Remove it.");
+    YAML::Node(root.node()).remove("pace");  // Otherwise, it would also be reported as unknown.
   }
-  if (!needs_version_2(root.take("realistic"), "The key realistic")) {
-    root.read<bool>("realistic", flag, [&](bool is_on) {
-      topology.settings["Realistic"] = is_on ? "1" : "0";
-    });
-  }
-  if (!needs_version_2(root.take("witness"), "The key witness")) {
-    root.read<std::string>("witness", witness,
-                           [&](const std::string& kind) { topology.witness = kind; });
-  }
+  root.read<std::string>("profile", profile,
+                         [&](const std::string& name) { topology.settings["Profile"] = name; });
+  root.read<bool>("realistic", flag,
+                  [&](bool is_on) { topology.settings["Realistic"] = is_on ? "1" : "0"; });
+  root.read<std::string>("witness", witness,
+                         [&](const std::string& kind) { topology.witness = kind; });
   read_settings(root.take("settings"));
   const auto set_count = [&](const char* key, const char* property, std::uint32_t objects) {
     const std::string value = std::to_string(objects);
@@ -330,13 +310,6 @@ void Reader::read_topology(Mapping& root) {
   for (const char* key : {"network", "disk", "prepare-rate", "guest-quantum", "compact-every"}) {
     if (root.has(key)) scenario_.simulation_keys.emplace_back(key);
   }
-  if (!root.has("pace") || topology.pace != Pace::kPlain) return;
-  scenario_.simulation_keys.emplace_back("pace");
-  if (topology.nodes <= kLastNode) return;
-  scenario_.warnings.push_back(
-      {root.position_of_key("pace"),
-       "pace: plain has no effect with more than " + std::to_string(kLastNode) + " nodes.",
-       "Leave it out."});
 }
 
 void Reader::read_import_key(Mapping& root) {
@@ -391,7 +364,6 @@ void Reader::read_vm_properties(const Mapping& mapping, std::vector<std::string_
     const PropertySpec* spec = find_vm_property(key);
     if (spec == nullptr || std::ranges::count(keys, key) != 0) continue;
     keys.emplace_back(key);
-    if (needs_version_2(entry.first, "A property beside a VM")) continue;
     const std::string name(spec->name);
     const std::optional<std::string> text = property_text(entry.second, *spec);
     const Result<Value> value = text ? parse(*spec, *text)
@@ -443,7 +415,7 @@ void Reader::read_vm(const std::string& name, const YAML::Node& node, const Posi
     }
     mapping.finish(keys, properties);
   }
-  const auto parsed = parse_action(to_text(create));
+  const auto parsed = parse_action(action_text(create));
   if (!parsed) return problems_.add(position, parsed.error().message, parsed.error().next);
   const auto request = request_of(parsed.value(), kMostNodes, nullptr);
   if (!request) return problems_.add(position, request.error().message, request.error().next);
@@ -498,8 +470,8 @@ void Reader::read_end(Mapping& root) {
 
 void Reader::read_steps_and_reactions(Mapping& root, const ClusterNames& names,
                                       Problems& problems) {
-  scenario_.steps = read_steps(root.take("steps"), scenario_.version, names, problems);
-  scenario_.reactions = read_reactions(root.take("reactions"), scenario_.version, names, problems);
+  scenario_.steps = read_steps(root.take("steps"), names, problems);
+  scenario_.reactions = read_reactions(root.take("reactions"), names, problems);
 }
 
 void Reader::read_scenario(const YAML::Node& node) {
@@ -526,7 +498,7 @@ void Reader::read_scenario(const YAML::Node& node) {
   use_own_names_in_setup(scenario_, names);
   root.finish({"failsim",       "seed",     "nodes",       "leader",        "node-memory",
                "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
-               "compact-every", "pace",     "vms",         "writers",       "steps",
+               "compact-every", "vms",         "writers",       "steps",
                "reactions",     "recovery", "left-broken", "virtual-only",  "plant",
                "profile",       "witness",  "sites",       "networks", "name", "description", "import",
                "realistic"});

@@ -16,7 +16,6 @@
 #include <vector>
 
 #include "cluster/base/names.h"
-#include "cluster/base/pace.h"
 #include "cluster/base/ring.h"
 #include "cluster/base/time.h"
 #include "cluster/fault/order.h"
@@ -66,7 +65,6 @@ struct Topology {
   Duration guest_quantum = 10 * kMillisecond;
   std::uint64_t prepare_bytes_per_second = std::uint64_t{1} << 30;  // how long Setup takes
   std::uint64_t compact_every = 10'000;
-  Pace pace = Pace::kPlain;
 };
 
 // A property of a VM or of its group, which is set before the VM starts.
@@ -139,7 +137,7 @@ struct Step {
 };
 
 // Runs beside the steps: whenever the condition becomes true (at most `times` times), after a
-// delay. One whose condition never came is fine, unless it has a fault in version 2.
+// delay. One whose condition never came is fine, unless it has a fault.
 struct Reaction {
   Condition when;
   Duration delay = 0;
@@ -151,7 +149,8 @@ struct Reaction {
 // ---- The whole ----------------------------------------------------------------------------------
 
 struct Scenario {
-  Version version = Version::k1;
+  // The file begins with `failsim: 1`. Only the advice after a failure depends on this.
+  bool names_version_1 = false;
   std::string file;      // where it was read from; empty if it was not
   std::string name;      // `given_name`, or else that of its folder or file
   std::string sentence;  // the first line of `description`, or else of its README

@@ -75,20 +75,8 @@ bool names(const fault::Order& order, const std::string& node) {
   return has(order.on.from) || (order.on.is_link && has(order.on.to));
 }
 
-// A recording uses version 1 where it can, because a session may contain a failpoint that was never
-// reached. Version 1 cannot write every text, such as one with a double quote.
-bool fits_version_1(const Scenario& scenario) {
-  return std::ranges::all_of(actions_of(scenario), [](const Action* action) {
-    const auto is_plain = [](const std::string& word) {
-      return word.find('"') == std::string::npos && !word.starts_with("--");
-    };
-    return std::ranges::all_of(action->words, is_plain);
-  });
-}
-
-// The cluster refuses a migration to the owner node, but version 2 reports it as a success.
-void use_version_2(Scenario& scenario) {
-  scenario.version = Version::k2;
+// The cluster refuses a migration to the owner node, but a step reports it as a success.
+void accept_migrations_to_owner(Scenario& scenario) {
   for (Step& step : scenario.steps) {
     auto* done = std::get_if<Do>(&step.effect);
     if (done == nullptr || done->action.verb != "migrate") continue;
@@ -233,7 +221,7 @@ Result<RecordedSession> Recorder::record() {
                  "Record from an earlier time, or do something first."};
   }
   end();
-  if (!fits_version_1(recorded_.scenario)) use_version_2(recorded_.scenario);
+  accept_migrations_to_owner(recorded_.scenario);
   return std::move(recorded_);
 }
 
@@ -477,7 +465,7 @@ std::optional<Condition> Recorder::trigger(const Effect& effect, bool& is_in_mig
     ask("task(" + std::to_string(number) + ").complete");
   }
   if (text.empty()) return std::nullopt;
-  return parse_condition(text, nullptr, Version::k1, state_.names()).take();
+  return parse_condition(text, nullptr, state_.names()).take();
 }
 
 void Recorder::add_step(Effect effect) {
@@ -503,7 +491,7 @@ void Recorder::end() {
     Step step;
     const Duration within = std::max(kOutcomeWithin, 2 * took / kSecond * kSecond);
     step.effect =
-        Expect{parse_condition(text, nullptr, Version::k1, state_.names()).take(), within};
+        Expect{parse_condition(text, nullptr, state_.names()).take(), within};
     recorded_.scenario.steps.push_back(std::move(step));
   };
   for (const auto& [id, number] : tasks_) {

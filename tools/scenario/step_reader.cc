@@ -23,8 +23,7 @@ Error bad_step(std::string text, std::string next) {
 
 class StepReader {
  public:
-  StepReader(Version version, const ClusterNames& names, Problems& problems)
-      : version_(version), names_(names), problems_(problems) {}
+  StepReader(const ClusterNames& names, Problems& problems) : names_(names), problems_(problems) {}
 
   // Appends the steps of a list. `depth` is the number of holds around the list.
   void add_steps(const YAML::Node& list, std::size_t depth, std::vector<Step>& steps);
@@ -42,7 +41,6 @@ class StepReader {
   std::optional<Effect> hold(Mapping& step);
   void only_beside(Mapping& step, const std::string& key, const std::string& beside);
 
-  const Version version_;
   const ClusterNames& names_;
   Problems& problems_;
   std::size_t steps_in_holds_ = 0;
@@ -54,7 +52,7 @@ std::optional<Condition> StepReader::condition(Mapping& from, const std::string&
   const std::optional<std::string> text = from.text(key);
   if (!text) return std::nullopt;
   std::size_t at = 0;
-  Result<Condition> parsed = parse_condition(*text, &at, version_, names_);
+  Result<Condition> parsed = parse_condition(*text, &at, names_);
   if (parsed) return parsed.take();
   problems_.add(from.take(key), parsed.error(), at);
   return std::nullopt;
@@ -64,7 +62,7 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   const std::optional<std::string> text = step.text("do");
   if (!text) return std::nullopt;
   std::size_t at = 0;
-  Result<Effect> parsed = parse_command(*text, at, version_, names_);
+  Result<Effect> parsed = parse_command(*text, at, names_);
   if (!parsed) {
     problems_.add(step.take("do"), parsed.error(), at);
     return std::nullopt;
@@ -89,7 +87,7 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   }
   if (const auto code = step.text("refused")) {
     done.answer = Do::Answer::kRefused;
-    const Result<Code> named = parse_error_code(*code, version_);
+    const Result<Code> named = parse_error_code(*code);
     if (named) done.code = code_name(named.value());
     if (!named && *code != "any") problems_.add(step.take("refused"), named.error());
   }
@@ -107,7 +105,7 @@ std::optional<Effect> StepReader::action(Mapping& step) {
 std::optional<Effect> StepReader::injection(Mapping& step) {
   const std::optional<std::string> text = step.text("fault");
   if (!text) return std::nullopt;
-  Result<fault::Order> parsed = parse_fault(*text, version_, names_);
+  Result<fault::Order> parsed = parse_fault(*text, names_);
   if (!parsed) {
     problems_.add(step.take("fault"), parsed.error());
     return std::nullopt;
@@ -239,10 +237,6 @@ void StepReader::add_steps_of_hold(Mapping& hold, std::size_t depth, std::vector
   const auto refuse = [&](std::string text, std::string next) {
     problems_.add(position_of(list), std::move(text), std::move(next));
   };
-  if (version_ == Version::k1) {
-    return refuse("'during' needs version 2 of the scenario language.",
-                  "Begin the file with failsim: 2");
-  }
   if (list.IsSequence() && list.size() == 0) return refuse("'during' has no steps.", "Add one.");
   if (steps_in_holds_ > kMostStepsInHolds) return;  // already reported
   steps_in_holds_ += list.size();
@@ -269,16 +263,16 @@ void StepReader::add_steps(const YAML::Node& list, std::size_t depth, std::vecto
 
 }  // namespace
 
-std::vector<Step> read_steps(const YAML::Node& node, Version version, const ClusterNames& names,
+std::vector<Step> read_steps(const YAML::Node& node, const ClusterNames& names,
                              Problems& problems) {
   std::vector<Step> steps;
-  StepReader(version, names, problems).add_steps(node, 0, steps);
+  StepReader(names, problems).add_steps(node, 0, steps);
   return steps;
 }
 
-std::vector<Reaction> read_reactions(const YAML::Node& node, Version version,
+std::vector<Reaction> read_reactions(const YAML::Node& node,
                                      const ClusterNames& names, Problems& problems) {
-  StepReader reader(version, names, problems);
+  StepReader reader(names, problems);
   std::vector<Reaction> reactions;
   read_list(node, "The reactions", problems, [&](const YAML::Node& item) {
     if (auto read = reader.reaction(item)) reactions.push_back(std::move(*read));

@@ -134,11 +134,9 @@ void Writer::topology() {
   }
   if (!topology.leader.empty()) line("leader", scalar(topology.leader));
   std::map<std::string, std::string> settings = topology.settings;
-  if (scenario_.version != Version::k1) {
-    if (const auto profile = settings.extract("Profile")) line("profile", scalar(profile.mapped()));
-    if (const auto realism = settings.extract("Realistic")) {
-      line("realistic", realism.mapped() == "0" ? "false" : "true");
-    }
+  if (const auto profile = settings.extract("Profile")) line("profile", scalar(profile.mapped()));
+  if (const auto realism = settings.extract("Realistic")) {
+    line("realistic", realism.mapped() == "0" ? "false" : "true");
   }
   const auto take_count = [&settings](const char* property) {
     const auto count = settings.extract(property);
@@ -181,8 +179,6 @@ void Writer::topology() {
   if (topology.compact_every != usual.compact_every) {
     line("compact-every", std::to_string(topology.compact_every));
   }
-  const bool is_quick = topology.pace == Pace::kQuick;
-  if (is_quick == (scenario_.version == Version::k1)) line("pace", is_quick ? "quick" : "plain");
 }
 
 Writer::Entries Writer::vm_entries(const Vm& vm) {
@@ -216,13 +212,13 @@ void Writer::vms() {
 
 void Writer::add_effect(const Effect& effect, Entries& entries) const {
   if (const auto* done = std::get_if<Do>(&effect)) {
-    entries.emplace_back("do", action_text(done->action, scenario_.version));
+    entries.emplace_back("do", action_text(done->action));
     if (done->answer == Do::Answer::kAny) entries.emplace_back("answer", "any");
     if (done->answer == Do::Answer::kRefused) {
       entries.emplace_back("refused", done->code.empty() ? "any" : done->code);
     }
   } else if (const auto* inject = std::get_if<Inject>(&effect)) {
-    entries.emplace_back("fault", fault_text(inject->order, scenario_.version));
+    entries.emplace_back("fault", fault_text(inject->order));
     if (!inject->label.empty()) entries.emplace_back("label", inject->label);
   } else if (const auto* heal = std::get_if<Heal>(&effect)) {
     entries.emplace_back("heal", heal->label.empty() ? "all" : heal->label);
@@ -277,7 +273,7 @@ void Writer::steps(std::span<const Step> list, const std::string& indent) {
 }
 
 std::string Writer::write() {
-  line("failsim", std::to_string(static_cast<int>(scenario_.version)));
+  line("failsim", "2");
   if (!scenario_.given_name.empty()) line("name", scalar(scenario_.given_name));
   if (!scenario_.description.empty()) line("description", scalar(scenario_.description));
   if (scenario_.seed != Scenario().seed) line("seed", std::to_string(scenario_.seed));

@@ -177,7 +177,6 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   drawn.seed = dice.seed() >> 16;
   Dice of_policies = dice.split();
   drawn.topology = draw_topology(plan, of_topology);
-  drawn.topology.pace = Pace::kQuick;
   drawn.vms = draw_vms(plan, of_vms);
   drawn.writers = static_cast<std::uint32_t>(of_requests.between(0, 2));
   if (plan.has_sequences) drawn.writers = std::min(plan.nodes, drawn.writers + 2);
@@ -222,7 +221,6 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   // A node that is to stay broken must not be in the middle of a boot when it is broken.
   Dice of_reboots = dice.split();
   if (drawn.left_broken.empty() && !plan.has_sequences && of_reboots.chance(40)) {
-    drawn.version = scenario::Version::k2;  // Version 1 forces every stop.
     for (Timed& step : draw_reboots(plan, drawn.topology, of_reboots)) {
       timed.push_back(std::move(step));
     }

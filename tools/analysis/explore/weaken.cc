@@ -169,7 +169,6 @@ std::vector<Scenario> smaller_clusters(const Scenario& scenario) {
   variants.add([&](Scenario& smaller) {
     return change(smaller.topology.compact_every, plain.compact_every);
   });
-  variants.add([&](Scenario& smaller) { return change(smaller.topology.pace, plain.pace); });
   variants.add([&](Scenario& smaller) {
     return change(smaller.topology.node_memory_bytes, plain.node_memory_bytes);
   });

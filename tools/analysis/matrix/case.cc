@@ -33,7 +33,6 @@ constexpr Duration kLook = 100 * kMillisecond;
 sim::WorldConfig world_of(history::Sink* sink) {
   sim::WorldConfig config;
   config.seed = 11;
-  config.pace = Pace::kQuick;
   config.sink = sink;
   config.host.quantum = 100 * kMillisecond;
   config.host.prepare_bytes_per_second = 16 * kMebibyte;  // Setup lasts a quarter of a second

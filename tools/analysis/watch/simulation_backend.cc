@@ -121,7 +121,6 @@ class SimulationBackend final : public node::DashboardBackend, public scenario::
 void play_virtual(std::uint32_t nodes, const Announce& announce) {
   scenario::Scenario quiet;
   quiet.topology.nodes = nodes;
-  quiet.topology.pace = Pace::kQuick;
   quiet.topology.link_bytes_per_second = 128 * kMebibyte;  // a migration lasts long enough to see
   quiet.topology.guest_quantum = 100 * kMillisecond;
   for (std::uint32_t i = 0; i < 2 * nodes; ++i) {

@@ -10,8 +10,7 @@
 //
 // A VM is compared whenever its node has had time to report. Nothing is demanded from the moment at
 // which a guest obeys a request to stop until its VM is Running again. A fault of a wall clock ends
-// the audit, because it falsifies the times themselves. With the plain pace, nodes report no
-// pauses, and there is no audit.
+// the audit, because it falsifies the times themselves.
 #pragma once
 
 #include <cstdint>
@@ -30,8 +29,7 @@ class World;
 class ProgressAudit {
  public:
   // A guest writes for the first time one `quantum` after its start.
-  ProgressAudit(World& world, Duration quantum, bool do_nodes_report)
-      : world_(world), quantum_(quantum), is_active_(do_nodes_report) {}
+  ProgressAudit(World& world, Duration quantum) : world_(world), quantum_(quantum) {}
 
   // The volume has stored a write at this time, and the next one is due after `interval`.
   void wrote(const std::string& guest, Time at, Duration interval);
@@ -96,7 +94,7 @@ class ProgressAudit {
   Time last_wait_ = -kNever;
   Term term_ = 0;
   Time leads_since_ = 0;  // The leader has been able to commit since this time.
-  bool is_active_;
+  bool is_active_ = true;
 };
 
 }  // namespace failsim::sim

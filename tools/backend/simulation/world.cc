@@ -361,10 +361,9 @@ void World::send(pb::PeerMessage&& message) {
 // Heartbeats grow with the square of the nodes, and their ways cost more than what comes of them.
 bool World::reaches_all_at_once(const pb::PeerMessage& message) const {
   constexpr int kLargeAudience = 16;
-  return config_.pace == Pace::kQuick && std::popcount(message.also_to()) >= kLargeAudience &&
-         network_.is_flawless() && std::none_of(nodes_.begin(), nodes_.end(), [this](NodeId node) {
-           return speaks_another_version(node);
-         });
+  return std::popcount(message.also_to()) >= kLargeAudience && network_.is_flawless() &&
+         std::none_of(nodes_.begin(), nodes_.end(),
+                      [this](NodeId node) { return speaks_another_version(node); });
 }
 
 void World::broadcast(const Letter& letter) {

@@ -17,7 +17,6 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
 #include "cluster/base/names.h"
-#include "cluster/base/pace.h"
 #include "cluster/base/random.h"
 #include "cluster/base/ring.h"
 #include "cluster/base/time.h"
@@ -46,7 +45,7 @@ inline constexpr std::int64_t kWallTimeOrigin = std::int64_t{1'767'225'600} * kS
 
 struct WorldConfig {
   std::uint64_t seed = 1;
-  std::uint32_t nodes = 3;  // more than 64 are a ring (base/ring.h), and have the quick pace
+  std::uint32_t nodes = 3;  // more than 64 are a ring (base/ring.h)
   ClusterNames names;
   std::uint64_t node_memory_bytes = std::uint64_t{4} << 30;
   // Of the cluster, at birth: heartbeats every 250 ms, a node is Down after three of them.
@@ -59,7 +58,6 @@ struct WorldConfig {
   HostQuality host;
   Index compact_every = 10'000;
   Index check_state_every = 200;
-  Pace pace = Pace::kPlain;
   // From so many nodes on an entry is applied once for all (cluster/member/apply_cache.h). The run
   // is the same either way; where each applies it, S9 also shows that applying is deterministic.
   std::uint32_t apply_cache_from_nodes = 16;
@@ -259,8 +257,7 @@ class World {
   Network network_;
   SharedVolume volume_;
   // Guests report to it until they are destroyed.
-  ProgressAudit progress_audit_{*this, config_.host.quantum,
-                                config_.pace != Pace::kPlain || Ring::of(config_.nodes)};
+  ProgressAudit progress_audit_{*this, config_.host.quantum};
   history::Checker checker_;
   std::uint64_t last_checked_event_ = 0;
   Failpoints failpoints_;

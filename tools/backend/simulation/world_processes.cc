@@ -43,7 +43,6 @@ bool World::create_process(NodeId node, const Process::Prepare& prepare) {
   config.bootstrap = bootstrap_;
   config.compact_every = config_.compact_every;
   config.check_state_every = config_.check_state_every;
-  config.pace = Ring::of(config_.nodes) ? Pace::kQuick : config_.pace;
   if (config_.nodes >= config_.apply_cache_from_nodes) config.apply_cache = &apply_cache_;
   config.wall_time_origin_ns = config_.wall_time_origin + seat.machine.clock.wall_offset();
   if (seat.machine.clock.wall_offset() != 0) note_wrong_clock();

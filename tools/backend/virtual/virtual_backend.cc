@@ -139,7 +139,6 @@ sim::WorldConfig VirtualBackend::world_config() {
   config.host.quanta_before_idle = 0;
   config.host.longest_preparation = 10 * kMillisecond;  // This is the time on real processes.
   config.apply_cache_from_nodes = 2;
-  config.pace = Pace::kQuick;  // Otherwise, the nodes would not report the pauses of their guests.
   config.listener = this;
   if (!fs::exists(directory_.initial_state_file())) return config;
   config.prepare = [file = directory_.initial_state_file()](InitialState& initial) {

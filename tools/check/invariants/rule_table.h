@@ -123,14 +123,12 @@ inline constexpr Rule kRules[] = {
      "`GuestWaitThreshold`, within one write interval and 100 ms for each. An outage that is no "
      "estimate lies "
      "within such gaps",
-     "This invariant is checked only in the simulation with the quick pace, until a wall clock is "
-     "wrong"},
+     "This invariant is checked only in the simulation, until a wall clock is wrong"},
     {"S43",
      "If no problem is listed, every VM that should run completes its writes and has correct "
      "memory, "
      "or the cluster has not had time to learn otherwise",
-     "This invariant is checked only in the simulation with the quick pace, until a wall clock is "
-     "wrong"},
+     "This invariant is checked only in the simulation, until a wall clock is wrong"},
     {"S44",
      "A stop or restart of a node that is not forced leaves a majority of the voters running",
      "This invariant is checked only in simulated scenarios, while the leader reaches every voter "

@@ -15,7 +15,7 @@ namespace failsim::cli {
 namespace {
 
 scenario::Condition typed_condition(Context& context, const std::string& text) {
-  auto parsed = scenario::parse_condition(text, nullptr, scenario::Version::k2, context.names());
+  auto parsed = scenario::parse_condition(text, nullptr, context.names());
   // Without a cluster, its node names are unknown. The missing cluster is the cause to report.
   if (!parsed && parsed.error().next.find("name of a node") != std::string::npos)
     context.description();

@@ -32,7 +32,6 @@ sim::WorldConfig BusyWorld::config_of(std::uint32_t nodes, std::uint64_t seed) {
   config.nodes = nodes;
   config.node_memory_bytes = kNodeBytes;
   config.check_state_every = MemberConfig().check_state_every;
-  config.pace = MemberConfig().pace;
   return config;
 }
 

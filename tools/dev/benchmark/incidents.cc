@@ -45,7 +45,6 @@ double median_account_ms(const incident::Evidence& evidence) {
 void bench_incidents(const Options&, Report& report) {
   sim::WorldConfig config;
   config.nodes = kIncidentNodes;
-  config.pace = Pace::kQuick;
   config.apply_cache_from_nodes = 2;
   config.host.quantum = kSecond;
   sim::World world(config);

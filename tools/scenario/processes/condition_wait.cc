@@ -106,7 +106,7 @@ ConditionWait::ConditionWait(const ClusterDirectory& directory,
       since_(since),
       began_(client_.clock().now_ns(observation_clock())),
       cluster_(directory, description, kBetweenConditionLooks),
-      view_(cluster_, scenario::Version::k2),
+      view_(cluster_),
       watch_(std::in_place, condition_, cluster_, view_.values(), began_, UINT64_MAX) {}
 
 std::optional<bool> ConditionWait::look() {

@@ -16,12 +16,11 @@ namespace {
 
 class ProcessTarget final : public scenario::CommandTarget, private SupervisedCluster {
  public:
-  ProcessTarget(Client& client, const NewestJobs& jobs, scenario::Version version)
-      : SupervisedCluster(client), api_(client), jobs_(jobs), version_(version) {}
+  ProcessTarget(Client& client, const NewestJobs& jobs)
+      : SupervisedCluster(client), api_(client), jobs_(jobs) {}
 
   control::Cluster& cluster() override { return *this; }
   void require(const ObjectName& object) override { row_of(object); }
-  bool was_evicted(NodeId node) override { return api_.directory().is_evicted(node); }
   bool is_down() const override { return !api_.directory().processes(); }
 
   Task<pb::Reply> send(scenario::Action action) override {
@@ -50,7 +49,7 @@ class ProcessTarget final : public scenario::CommandTarget, private SupervisedCl
 
  private:
   control::InjectedFault inject(const fault::Order& order) override {
-    return SupervisedCluster::inject(scenario::fault_to_inject(order, version_));
+    return SupervisedCluster::inject(scenario::fault_to_inject(order));
   }
 
   json::object row_of(const ObjectName& object) {
@@ -60,15 +59,13 @@ class ProcessTarget final : public scenario::CommandTarget, private SupervisedCl
 
   Client& api_;
   const NewestJobs& jobs_;
-  const scenario::Version version_;
 };
 
 }  // namespace
 
-pb::Reply perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client,
-                         scenario::Version version) {
-  ProcessTarget target(client, jobs, version);
-  return scenario::perform_command(target, action, version).get();
+pb::Reply perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client) {
+  ProcessTarget target(client, jobs);
+  return scenario::perform_command(target, action).get();
 }
 
 // The runner has threads by now, so it cannot fork a supervisor. It runs `failsim up` instead.

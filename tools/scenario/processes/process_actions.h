@@ -16,8 +16,7 @@ namespace failsim::cli {
 using NewestJobs = std::map<std::string, std::uint64_t>;
 
 // Returns the reply that the command line would get. `jobs` says what job(VM) is.
-pb::Reply perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client,
-                         scenario::Version version);
+pb::Reply perform_action(const scenario::Action& action, const NewestJobs& jobs, Client& client);
 
 // Performs `up`, which perform_action cannot: the supervisor becomes a child of the calling thread,
 // so only the main thread may call this. The result is ready when the cluster is.

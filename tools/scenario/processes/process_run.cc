@@ -34,8 +34,7 @@ class ProcessBackend final : public scenario::Backend {
  public:
   ProcessBackend(const Scenario& scenario, ClusterDirectory directory,
                  ClusterDescription description, Time deadline, bool netns, SeenFacts& facts)
-      : version_(scenario.version),
-        directory_(std::move(directory)),
+      : directory_(std::move(directory)),
         description_(std::move(description)),
         deadline_(deadline),
         netns_(netns),
@@ -83,7 +82,6 @@ class ProcessBackend final : public scenario::Backend {
   void deliver_when_ready(std::list<Command>::iterator command);
   NewestJobs newest_jobs() const;
 
-  const scenario::Version version_;
   const ClusterDirectory directory_;
   const ClusterDescription description_;
   const Time deadline_;
@@ -115,9 +113,8 @@ NewestJobs ProcessBackend::newest_jobs() const {
 void ProcessBackend::perform(const Action& action, const Done& done) {
   const std::optional<history::WriteBegan> written = description_written(action);
   if (written) facts_.tell(*written);
-  auto work = [action, jobs = newest_jobs(), client = new_command_client(),
-               version = version_]() mutable {
-    return perform_action(action, jobs, client, version);
+  auto work = [action, jobs = newest_jobs(), client = new_command_client()]() mutable {
+    return perform_action(action, jobs, client);
   };
   const auto take_reply = [this, action, written, done](const pb::Reply& reply) {
     if (written && reply.code() == 0)

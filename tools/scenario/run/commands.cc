@@ -12,37 +12,15 @@
 namespace failsim::scenario {
 namespace {
 
-// In version 1, every stop is forced. A start does not wait. It leaves a running node alone, or
-// kills it in order to start it in another way.
-control::Task<> run_version_1_node_command(control::Cluster& cluster, Action action) {
-  if (action.verb == "node start") {
-    control::StartNode start = control::start_of(action);
-    start.waits_until.reset();
-    const NodeId member = cluster.member_named(start.name);
-    if (cluster.runs_service(member) && start.how == control::Start::kAsUsual) co_return;
-    if (cluster.runs_service(member) && !start.only_service)
-      co_await control::cut_power(cluster, member);
-    co_await control::start_node(cluster, start);
-  } else {
-    control::StopNode stop = control::stop_of(action);
-    stop.shutdown.protects_quorum = false;
-    stop.drain_limit = kDrainLimit;
-    co_await control::stop_node(cluster, stop);
-  }
-}
-
-control::Task<pb::Reply> change_members(CommandTarget& target, Action action, Version version) {
+control::Task<pb::Reply> change_members(CommandTarget& target, Action action) {
   const control::Quorum quorum = target.cluster().quorum();
   if (action.verb == "node add" && action.words.empty()) action.words.push_back(quorum.next_node);
-  if (action.verb == "node add" && version == Version::k1 &&
-      target.was_evicted(node_named(action.words[0])))
-    cli::fail(reuse_needs_version_2(action.words[0]));
   const Result<pb::Request> request = request_of(action, kLastNode, nullptr, quorum.names);
   if (!request) cli::fail(request.error());
   co_return co_await control::change_members(target.cluster(), request.value());
 }
 
-control::Task<pb::Reply> perform_part(CommandTarget& target, Action action, Version version) {
+control::Task<pb::Reply> perform_part(CommandTarget& target, Action action) {
   control::Cluster& cluster = target.cluster();
   const std::string& verb = action.verb;
   pb::Reply reply;
@@ -55,17 +33,13 @@ control::Task<pb::Reply> perform_part(CommandTarget& target, Action action, Vers
   } else if (verb == "cluster start") {
     co_await control::start_all_nodes(cluster, action.has("--service"));
   } else if (is_of_launcher(verb)) {
-    if (version == Version::k1 && verb != "node kill" && verb != "node cancel-shutdown") {
-      co_await run_version_1_node_command(cluster, action);
-    } else {
-      co_await control::run_node_command(cluster, action);
-    }
+    co_await control::run_node_command(cluster, action);
   } else if (verb == "node add" || verb == "node evict" || verb == "quorum set") {
-    reply = co_await change_members(target, action, version);
+    reply = co_await change_members(target, action);
   } else if (const auto state = request::requested_state_of_command(verb)) {
     co_await control::suspend_or_resume(cluster, action.words[0], *state);
   } else {
-    const std::string destination = version == Version::k1 ? "" : destination_of(action);
+    const std::string destination = destination_of(action);
     const ObjectKind kind = verb == "migrate" ? ObjectKind::kVm : ObjectKind::kGroup;
     if (destination.empty() || !target.is_on_node({kind, action.words[0]}, destination))
       reply = co_await target.send(action);
@@ -74,11 +48,11 @@ control::Task<pb::Reply> perform_part(CommandTarget& target, Action action, Vers
 }
 
 control::Task<pb::Reply> perform_with_fault(CommandTarget& target, Action action,
-                                            fault::MigrationFault fault, Version version) {
+                                            fault::MigrationFault fault) {
   control::AimedFault aimed = co_await control::aim_fault(target.cluster(), action.words[0], fault);
   pb::Reply reply;
   reply.set_task(aimed.job_under_way);
-  if (action.verb == "migrate") reply = co_await perform_part(target, action, version);
+  if (action.verb == "migrate") reply = co_await perform_part(target, action);
   if (reply.code() == 0)
     co_await control::strike(target.cluster(), std::move(aimed), reply.task(), nullptr);
   co_return reply;
@@ -94,19 +68,19 @@ pb::Reply reply_of(const Error& error) {
   return reply;
 }
 
-control::Task<pb::Reply> perform_command(CommandTarget& target, Action action, Version version) {
+control::Task<pb::Reply> perform_command(CommandTarget& target, Action action) {
   try {
     const auto fault = fault::migration_fault_of(action);
     if (!fault) cli::fail(fault.error());
     if (const auto& aimed = fault.value())
-      co_return co_await perform_with_fault(target, action, *aimed, version);
+      co_return co_await perform_with_fault(target, action, *aimed);
     const ActionPlan plan = plan_of(action);
     for (const ObjectName& object : plan.required) target.require(object);
     pb::Reply result;
     for (const Action& part : plan.parts) {
       pb::Reply reply;
       try {
-        reply = co_await perform_part(target, part, version);
+        reply = co_await perform_part(target, part);
       } catch (const cli::Failure& failure) {
         reply = reply_of(failure.error);
       }

@@ -1,5 +1,5 @@
 // Performs the commands of a scenario's steps on either backend, with the operations of
-// tools/control/. A step never waits for a task, and version 1 checks and waits less.
+// tools/control/. A step never waits for a task.
 #pragma once
 
 #include "cluster/state/object_name.h"
@@ -20,14 +20,13 @@ class CommandTarget {
   virtual void require(const ObjectName& object) = 0;
   // Returns true if the VM or group is on this node, and is not being migrated.
   virtual bool is_on_node(const ObjectName& object, const std::string& node) = 0;
-  virtual bool was_evicted(NodeId node) = 0;
   virtual bool is_down() const = 0;
   virtual control::Task<> take_down() = 0;
 };
 
 // Returns the reply that the command line would get, also for a refusal. The backends perform `up`
 // themselves.
-control::Task<pb::Reply> perform_command(CommandTarget& target, Action action, Version version);
+control::Task<pb::Reply> perform_command(CommandTarget& target, Action action);
 
 pb::Reply reply_of(const Error& error);
 

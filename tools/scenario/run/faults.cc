@@ -7,11 +7,10 @@
 
 namespace failsim::scenario {
 
-Result<Faults::Id> Faults::inject(const Inject& inject, Version version, const Position& position) {
-  Result<Id> id = begin(fault_to_inject(inject.order, version));
+Result<Faults::Id> Faults::inject(const Inject& inject, const Position& position) {
+  Result<Id> id = begin(fault_to_inject(inject.order));
   if (!id) return id;
   ids_by_label_[inject.label].push_back(id.value());
-  if (version == Version::k1) return id;
   if (auto has_struck = strike_detector(inject.order, id.value())) {
     armed_.push_back({inject, &inject, position, std::move(has_struck)});
   }

@@ -17,7 +17,7 @@ class Faults {
  public:
   using Id = std::uint64_t;
 
-  // A failpoint or one-time fault of version 2 that has not struck yet.
+  // A failpoint or one-time fault that has not struck yet.
   struct Armed {
     Inject inject;
     const Inject* origin = nullptr;  // It only identifies the step, which may be gone.
@@ -27,7 +27,7 @@ class Faults {
 
   virtual ~Faults() = default;
 
-  Result<Id> inject(const Inject& inject, Version version, const Position& position);
+  Result<Id> inject(const Inject& inject, const Position& position);
   // Heals the active faults that have the label, or all faults if it is empty.
   void heal(const std::string& label);
   // Heals every fault except those that keep these nodes broken.

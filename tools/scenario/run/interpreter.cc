@@ -34,7 +34,7 @@ Interpreter::Interpreter(const Scenario& scenario, Backend& backend, Interpreter
       machines_(backend.machines()),
       cluster_(machines_.observer()),
       faults_(backend.faults()),
-      view_(cluster_, scenario.version, &faults_) {}
+      view_(cluster_, &faults_) {}
 
 Transcript Interpreter::run() {
   transcript_.ready_at = machines_.now();
@@ -258,7 +258,7 @@ bool Interpreter::perform(const Do& done, const Position& position) {
 bool Interpreter::perform(const Inject& inject, const Position& position) {
   const Result<Faults::Id> id = backend_.is_down()
                                     ? Error{Code::kConnectionRefused, "The cluster is down.", ""}
-                                    : faults_.inject(inject, scenario_.version, position);
+                                    : faults_.inject(inject, position);
   if (options_.on_fault) options_.on_fault(inject, id.ok());
   ++transcript_.coverage[(id ? "fault " : "refused ") + std::string(inject.order.kind->name)];
   if (id || options_.skips_refused_faults) return true;
@@ -307,8 +307,7 @@ void Interpreter::report_unused_faults() {
   for (const Trigger& trigger : triggers_) {
     if (trigger.has_run) continue;
     const Reaction& reaction = *trigger.reaction;
-    unused(std::get_if<Inject>(&reaction.effect), reaction.position,
-           judge_idle(reaction, scenario_.version));
+    unused(std::get_if<Inject>(&reaction.effect), reaction.position, judge_idle(reaction));
   }
 }
 

@@ -158,8 +158,7 @@ bool Preparation::wait_for_votes() {
   const auto are_settled = [this] {
     return cluster_.leader() != kNoNode && cluster_.are_votes_settled(cluster_.leader());
   };
-  return scenario_.version == Version::k1 || wait_(are_settled, kStartLimit) ||
-         fail("L1", "The quorum votes did not settle.");
+  return wait_(are_settled, kStartLimit) || fail("L1", "The quorum votes did not settle.");
 }
 
 bool Preparation::create(const Vm& vm) {

@@ -51,7 +51,6 @@ bool View::has_led_node() const {
 }
 
 void View::update(Time now) {
-  if (version_ == Version::k1) return;
   const auto reaches_majority = [this](NodeId node) { return cluster_.reaches_majority(node); };
   const bool has_leader = has_led_node();
   quorum_.update(now, has_leader,
@@ -115,8 +114,7 @@ View::Text View::look(std::string_view subject, const std::string& object,
   }
   if (subject == "node") return look_at_node(object, field);
   if (subject == "cluster" && field == "leader") return node_or_none(cluster_.leader());
-  if (subject == "cluster" && field == "quorum")
-    return flag(version_ == Version::k1 ? has_led_node() : quorum_.has_quorum());
+  if (subject == "cluster" && field == "quorum") return flag(quorum_.has_quorum());
   if (state() == nullptr) return std::nullopt;
   if (subject == "vm") return look_at_vm(object, field);
   if (subject == "migration") return look_at_migration(object, field);

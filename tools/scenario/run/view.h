@@ -17,8 +17,8 @@ namespace failsim::scenario {
 class View {
  public:
   // Without `faults`, no condition may use the subject "fault".
-  View(const Observer& cluster, Version version, Faults* faults = nullptr)
-      : cluster_(cluster), version_(version), faults_(faults) {}
+  explicit View(const Observer& cluster, Faults* faults = nullptr)
+      : cluster_(cluster), faults_(faults) {}
 
   // Returns the canonical text of a field, or nothing if the object does not exist.
   std::optional<std::string> look(std::string_view subject, const std::string& object,
@@ -49,7 +49,6 @@ class View {
   Text look_at_property(const std::string& path) const;
 
   const Observer& cluster_;
-  const Version version_;
   Faults* const faults_;
   QuorumLatch quorum_;
   EventTally events_;

@@ -220,7 +220,7 @@ void SimulatedCluster::give_up_traps() {
 
 control::InjectedFault SimulatedCluster::inject(const fault::Order& order) {
   if (are_traps_given_up_) fail(Code::kOperationAborted, "The scenario ended first.", "");
-  const Result<Faults::Id> id = faults_.inject(Inject{order, ""}, version_, {});
+  const Result<Faults::Id> id = faults_.inject(Inject{order, ""}, {});
   if (!id) fail(id.error());
   return {id.value(), order, {}, ""};
 }

@@ -19,8 +19,8 @@ class SimulatedCluster final : public control::Cluster {
   using Task = control::Task<T>;
 
   SimulatedCluster(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
-                   Version version, Mistakes mistakes)
-      : world_(world), view_(view), faults_(faults), version_(version), mistakes_(mistakes) {}
+                   Mistakes mistakes)
+      : world_(world), view_(view), faults_(faults), mistakes_(mistakes) {}
 
   // A cluster is down between the commands `down` and `up`.
   bool is_down() const { return is_down_; }
@@ -89,7 +89,6 @@ class SimulatedCluster final : public control::Cluster {
   sim::World& world_;
   const VirtualObserver& view_;
   VirtualFaults& faults_;
-  const Version version_;
   const Mistakes mistakes_;
   std::map<std::uint64_t, std::coroutine_handle<>> waits_;
   std::uint64_t last_wait_ = 0;

@@ -13,7 +13,7 @@ namespace failsim::scenario {
 void VirtualActions::start(const Action& action, const Done& done) {
   remove_ended_commands();
   control::Task<pb::Reply> command =
-      action.verb == "up" ? bring_up() : perform_command(*this, action, version_);
+      action.verb == "up" ? bring_up() : perform_command(*this, action);
   commands_.push_back({finish(std::move(command), done), action.has("--fault")});
 }
 
@@ -88,11 +88,6 @@ bool VirtualActions::is_on_node(const ObjectName& object, const std::string& nod
   if (group == nullptr || group->owner() != state.names().find_node(node)) return false;
   return object.kind == ObjectKind::kGroup ||
          (!group->only_group() && state.open_migration(*group) == nullptr);
-}
-
-bool VirtualActions::was_evicted(NodeId node) {
-  const pb::Node* row = view_.node(node);
-  return row != nullptr && row->evicted();
 }
 
 // ---- The supervisor -----------------------------------------------------------------------------

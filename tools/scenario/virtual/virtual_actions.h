@@ -14,12 +14,11 @@ class VirtualActions final : private CommandTarget {
   using Done = std::function<void(const pb::Reply&)>;
 
   VirtualActions(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
-                 Version version, Mistakes mistakes)
+                 Mistakes mistakes)
       : world_(world),
         view_(view),
         faults_(faults),
-        version_(version),
-        cluster_(world, view, faults, version, mistakes) {}
+        cluster_(world, view, faults, mistakes) {}
 
   // Calls back once, now or later, with the answer that the command line would get.
   void start(const Action& action, const Done& done);
@@ -38,7 +37,6 @@ class VirtualActions final : private CommandTarget {
   control::Task<pb::Reply> send(Action action) override;
   void require(const ObjectName& object) override;
   bool is_on_node(const ObjectName& object, const std::string& node) override;
-  bool was_evicted(NodeId node) override;
   control::Task<> take_down() override;
 
   control::Task<> finish(control::Task<pb::Reply> command, Done done);
@@ -48,7 +46,6 @@ class VirtualActions final : private CommandTarget {
   sim::World& world_;
   const VirtualObserver& view_;
   VirtualFaults& faults_;
-  const Version version_;
   SimulatedCluster cluster_;
   std::list<Command> commands_;
 };

@@ -14,8 +14,7 @@ namespace failsim::scenario {
 
 class VirtualMachines final : public Machines {
  public:
-  explicit VirtualMachines(sim::World& world, Version version = kLatestVersion)
-      : world_(world), observer_(world, version) {}
+  explicit VirtualMachines(sim::World& world) : world_(world), observer_(world) {}
 
   VirtualObserver& observer() override { return observer_; }
   Time now() const override { return world_.now(); }

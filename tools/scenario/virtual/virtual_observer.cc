@@ -54,7 +54,7 @@ VirtualObserver::StateVersion VirtualObserver::find_state_version() const {
   if (member != nullptr && sim::World::how_far(*member) >= memory.committed) {
     return {&member->state(), sim::World::how_far(*member)};
   }
-  if (member == nullptr && (version_ == Version::k1 || memory.committed.second == 0)) return {};
+  if (member == nullptr && memory.committed.second == 0) return {};
   return {&memory.state, memory.committed};
 }
 

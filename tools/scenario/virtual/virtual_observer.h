@@ -14,7 +14,6 @@
 #include "cluster/windows_log/local_watch.h"
 #include "tools/backend/simulation/world.h"
 #include "tools/scenario/run/observer.h"
-#include "tools/scenario/version.h"
 
 namespace failsim::scenario {
 
@@ -24,9 +23,8 @@ model::LiveReports transfers_in(sim::World& world, const ClusterState& state);
 
 class VirtualObserver final : public Observer {
  public:
-  VirtualObserver(sim::World& world, Version version) : world_(world), version_(version) {}
+  explicit VirtualObserver(sim::World& world) : world_(world) {}
 
-  // In version 1, the state is null while no node runs.
   const ClusterState* state() const override { return state_version().first; }
   const ClusterNames& names() const override { return world_.names(); }
   const std::vector<pb::EventRecord>& events() const override { return world_.checker().events(); }
@@ -80,7 +78,6 @@ class VirtualObserver final : public Observer {
   StateVersion find_state_version() const;
 
   sim::World& world_;
-  const Version version_;
   mutable Cached<StateVersion> state_version_;
   mutable Cached<NodeId> leader_;
   mutable model::LiveReports live_;  // The last snapshot refers to these.

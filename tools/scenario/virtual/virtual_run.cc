@@ -47,7 +47,6 @@ sim::WorldConfig world_config(const Scenario& scenario, const VirtualRunOptions&
   if (topology.prepare_bytes_per_second != Topology().prepare_bytes_per_second)
     config.host.longest_preparation = kNever;
   config.compact_every = topology.compact_every;
-  config.pace = topology.pace;
   // With many VMs, as with many nodes, applying each entry on every node would dominate the run.
   constexpr std::size_t kManyVms = 100;
   const auto& imported = scenario.imported.cluster;
@@ -87,9 +86,9 @@ class VirtualBackend final : public Backend {
   VirtualBackend(sim::World& world, const Scenario& scenario, bool stops_at_violation)
       : world_(world),
         stops_at_violation_(stops_at_violation),
-        machines_(world, scenario.version),
+        machines_(world),
         faults_(world, scenario.seed ^ kFaultStream),
-        actions_(world, machines_.observer(), faults_, scenario.version, mistakes_of(scenario)) {}
+        actions_(world, machines_.observer(), faults_, mistakes_of(scenario)) {}
 
   VirtualActions& actions() { return actions_; }
 

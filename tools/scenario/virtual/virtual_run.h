@@ -31,7 +31,7 @@ class Spectator {
 };
 
 // What became of the faults of a run, by their place in the scenario that was run: of each, time
-// after time, whether it was injected. In version 2, one that never struck counts as refused once.
+// after time, whether it was injected. One that never struck counts as refused once.
 using FaultCourse = std::map<const Inject*, std::vector<bool>>;
 
 struct VirtualRunOptions {

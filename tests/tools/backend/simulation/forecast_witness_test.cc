@@ -91,7 +91,6 @@ class ForecastWitness : public Story {
     const std::uint64_t link = between(random, 8, 32) * kMebibyte;
     WorldConfig config;
     config.seed = seed;
-    config.pace = Pace::kQuick;  // The nodes then record each pause of a guest.
     config.host.longest_preparation = 10 * kMillisecond;
     config.host.quantum = 100 * kMillisecond;
     config.properties.emplace_back("MaximumParallelMigrations", 4);

@@ -143,7 +143,6 @@ TEST_F(IdleGuest, AVolumeFaultBlocksIt) {
 // One sync for each of these guests would take longer than the threshold.
 TEST_F(IdleGuest, ManyGuestsRecoverFromAStall) {
   WorldConfig config;
-  config.pace = Pace::kQuick;  // With the plain pace, nodes report no pauses.
   begin_idle(config);
   ASSERT_EQ(set_dword("cluster", "", "GuestWaitThreshold", 500).code(), 0u);
   for (int i = 0; i < 700; ++i) run_vm("vm-" + std::to_string(i), node_);

@@ -18,7 +18,6 @@ class Unclustered : public Story {
   void begin_with(std::uint64_t seed) {
     WorldConfig config;
     config.seed = seed;
-    config.pace = Pace::kQuick;
     config.host.quanta_before_idle = 500;
     begin(config);
     host = node_beside({leader()});

@@ -55,8 +55,8 @@ class InvariantProbe final : public Probe {
   }
 
   sim::World& world_;
-  scenario::VirtualObserver cluster_{world_, scenario::Version::k2};
-  scenario::View view_{cluster_, scenario::Version::k2};
+  scenario::VirtualObserver cluster_{world_};
+  scenario::View view_{cluster_};
   std::size_t events_seen_ = cluster_.events().size();
   std::list<Watched> invariants_;
   json::array violations_;

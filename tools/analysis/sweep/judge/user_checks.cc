@@ -105,8 +105,7 @@ std::vector<Problem> own_failed_checks(const RunHistory& history) {
     if (!problem.check.starts_with(kExpect))
       return has_lasting_fault(history.run, scenario::kEveryObject);
     const Result<scenario::Condition> condition =
-        scenario::parse_condition(problem.check.substr(kExpect.size()), nullptr,
-                                  scenario::Version::k2, history.run.start.cluster.names());
+        scenario::parse_condition(problem.check.substr(kExpect.size()), nullptr, history.run.start.cluster.names());
     return std::ranges::any_of(operands_of(condition.value()), [&](const auto* operand) {
       return is_changed_by_fault(*operand, history);
     });

@@ -26,7 +26,6 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
     config.typed_properties.emplace_back(name, value);
   }
   config.check_state_every = 10'000;  // as a node does
-  config.pace = Pace::kQuick;         // likewise
   // What guests write is of no interest, and each write costs events.
   config.host.quantum = 60 * kSecond;
   return config;
