@@ -15,6 +15,7 @@
 #include <rocksdb/env.h>
 #include <signal.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "cluster/base/incarnation.h"
 #include "cluster/state/cluster_state.h"
@@ -50,11 +51,6 @@ struct FormatOptions {
   std::string state_file;
   bool is_added = false;
   std::uint32_t generation = 0;
-};
-
-struct DumpOptions {
-  std::string directory;
-  std::string file;
 };
 
 struct ReplaceOptions {
@@ -142,8 +138,8 @@ int format(const FormatOptions& options) {
 }
 
 // Changes nothing, and may be done while the node runs.
-int dump(const DumpOptions& options) {
-  const auto content = RocksStore::look(store_path(options.directory));
+int dump(const std::string& directory) {
+  const auto content = RocksStore::look(store_path(directory));
   if (!content) return refuse(content.error());
   if (content.value().damage) return refuse(*content.value().damage);
   const StoreIdentity& identity = content.value().identity;
@@ -151,8 +147,8 @@ int dump(const DumpOptions& options) {
   config.self = identity.node;
   config.store_id = identity.store_id;
   config.bootstrap = identity.bootstrap;
-  const auto error = write_file_atomically(
-      options.file, encode_recording_start(config, content.value().recovered, 0));
+  const auto error = append_all(FileDescriptor(STDOUT_FILENO), "standard output",
+                                encode_recording_start(config, content.value().recovered, 0));
   return error ? refuse(*error) : kExitDone;
 }
 
@@ -304,11 +300,10 @@ int main_of(int argc, char** argv) {
                    "How many evicted nodes had the ID before")
       ->check(CLI::Range(0u, kLastGeneration));
 
-  DumpOptions dump_options;
+  std::string dumped_directory;
   CLI::App* const dump_verb = app.add_subcommand(
-      "dump", "Write a node's cluster database to a file, in the format that starts a recording");
-  dump_verb->add_option("--dir", dump_options.directory, "Directory of the node")->required();
-  dump_verb->add_option("--to", dump_options.file, "The file to write")->required();
+      "dump", "Print a node's cluster database, in the binary format that starts a recording");
+  dump_verb->add_option("--dir", dumped_directory, "Directory of the node")->required();
 
   ReplaceOptions replace_options;
   CLI::App* const replace_verb = app.add_subcommand(
@@ -380,7 +375,7 @@ int main_of(int argc, char** argv) {
   }
   if (*format_verb) return format(format_options);
   if (*replace_verb) return prepare_disk(replace_options);
-  return *dump_verb ? dump(dump_options) : run(run_options);
+  return *dump_verb ? dump(dumped_directory) : run(run_options);
 }
 
 }  // namespace

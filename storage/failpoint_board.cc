@@ -76,10 +76,13 @@ Result<std::unique_ptr<FailpointBoard>> FailpointBoard::map(const std::string& p
   const auto failed = [&path] {
     return Error{Code::kWriteFault,
                  "The failpoint file, " + path + ", cannot be used: " + std::strerror(errno) + ".",
-                 "Make its directory writable, or start with --no-faults."};
+                 "Check the permissions and the free space there, or start with --no-faults."};
   };
   const FileDescriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | flags, 0600));
-  if (file.get() < 0 || ::ftruncate(file.get(), sizeof(Shared)) != 0) return failed();
+  if (file.get() < 0) return failed();
+  // With a sparse file, a full disk would end the supervisor with SIGBUS.
+  errno = ::posix_fallocate(file.get(), 0, sizeof(Shared));
+  if (errno != 0) return failed();
   void* const mapped =
       ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED, file.get(), 0);
   if (mapped == MAP_FAILED) return failed();

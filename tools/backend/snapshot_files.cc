@@ -182,7 +182,7 @@ fs::path snapshots_folder(const ClusterDirectory& directory) {
 }
 
 OperationLock lock_snapshots(const ClusterDirectory& directory) {
-  OperationLock lock(directory, "snapshots");
+  OperationLock lock(directory);
   with_file_errors([&] {
     if (fs::exists(replaced_snapshots(directory))) finish_replacements(directory);
     remove_drafts(directory);

@@ -6,11 +6,9 @@
 
 #include "cluster/raft/checksum.h"
 #include "storage/posix_file.h"
-#include "tools/backend/birth.h"
 #include "tools/backend/client/directory.h"
-#include "tools/base/draft.h"
+#include "tools/backend/operations/store_dump.h"
 #include "tools/base/errors.h"
-#include "tools/base/spawn.h"
 
 namespace failsim::cli {
 namespace {
@@ -42,14 +40,8 @@ void verify_database(const fs::path& snapshot, const std::string& member) {
   if (files_below(snapshot / member / "db", ".log").empty()) {
     fail_damaged_snapshot(snapshot, "the write-ahead log in " + member + "/db is missing.");
   }
-  const fs::path dump = snapshot.parent_path() / ".verified";
-  const DraftGuard guard(dump);
-  try {
-    run_to_end({node_executable(), "dump", "--dir", snapshot / member, "--to", dump},
-               "reading " + member + "/db", "");
-  } catch (const Failure& failure) {
-    fail_damaged_snapshot(snapshot, failure.error.message);
-  }
+  if (const Result<Recording> content = dump_folder(snapshot / member); !content)
+    fail_damaged_snapshot(snapshot, "reading " + member + "/db failed: " + content.error().message);
 }
 
 void verify_without_checksums(const fs::path& snapshot, const json::object& manifest) {

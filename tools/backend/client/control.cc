@@ -46,8 +46,8 @@ void limit_waiting(int socket, time_t seconds) {
   ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit);
 }
 
-bool send_line(int socket, const std::string& text) {
-  const std::string line = text + "\n";
+bool send_line(int socket, const std::string& text, std::string_view content = {}) {
+  const std::string line = (text + "\n").append(content);
   std::size_t sent = 0;
   while (sent < line.size()) {
     const ssize_t wrote = ::send(socket, line.data() + sent, line.size() - sent, MSG_NOSIGNAL);
@@ -65,6 +65,20 @@ std::string receive_line(int socket) {
     line += byte;
   }
   return line;
+}
+
+std::optional<json::object> receive_answer(int socket) {
+  std::optional<json::object> answer = parse_object(receive_line(socket));
+  if (!answer || !answer->contains(kRawContent)) return answer;
+  json::string content(answer->at(kRawContent).to_number<std::size_t>(), '\0');
+  for (std::size_t done = 0; done < content.size();) {
+    const ssize_t got =
+        TEMP_FAILURE_RETRY(::recv(socket, content.data() + done, content.size() - done, 0));
+    if (got <= 0) return std::nullopt;
+    done += static_cast<std::size_t>(got);
+  }
+  answer->at(kRawContent) = std::move(content);
+  return answer;
 }
 
 const sockaddr* generic(const sockaddr_un& address) {
@@ -113,7 +127,12 @@ std::optional<json::object> accept_command(int listener, int& connection,
 }
 
 void answer_command(int connection, const json::object& answer) {
-  send_line(connection, json::serialize(answer));
+  if (const json::value* const content = answer.if_contains(kRawContent)) {
+    const json::string& bytes = content->as_string();
+    send_line(connection, json::serialize(json::object{{kRawContent, bytes.size()}}), bytes);
+  } else {
+    send_line(connection, json::serialize(answer));
+  }
   ::close(connection);
 }
 
@@ -123,7 +142,7 @@ json::object command_supervisor(const ClusterDirectory& directory, const json::o
   std::optional<json::object> answer;
   if (socket >= 0) {
     limit_waiting(socket, command_limit(directory, limit).count());
-    if (send_line(socket, json::serialize(command))) answer = parse_object(receive_line(socket));
+    if (send_line(socket, json::serialize(command))) answer = receive_answer(socket);
   }
   if (socket >= 0) ::close(socket);
   if (!answer) {
@@ -132,7 +151,7 @@ json::object command_supervisor(const ClusterDirectory& directory, const json::o
          "Stop what is left with `failsim down` and start again with `failsim up`.");
   }
   if (answer->contains("error")) fail(error_from_json(object_in(*answer, "error")));
-  return *answer;
+  return *std::move(answer);
 }
 
 }  // namespace failsim::cli

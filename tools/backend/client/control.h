@@ -4,10 +4,12 @@
 //                                        "boots", this takes the time of a boot
 //   {"command":"shut-down","node":"node-2","restarts":true,"delay_ns":0}   see node/power/power.h,
 //   also for "cancel-shutdown", "stop-service", "cut-power" and, without a node, "reset-power"
+//   {"command":"signal","node":"node-2","instance":N,"signal":9}   {"sent":B}: false if it has ended
 //   {"command":"down"}                   stop every process and end
 //   {"command":"snapshot-save","name":"a"}    copy the cluster's files
 //   (tools/backend/snapshot_files.h)
 //   {"command":"snapshot-reset","name":"a","without":["node-2"]}   restart the cluster from them
+//   {"command":"snapshot-outcome"}       the error of that restart, if it has one
 //   {"command":"fault-id"}               {"id":N}: a number for a fault
 //   {"command":"fault","id":N,"order":"freeze node-2","by":"..."}    inject it, or renew its lease;
 //                                        with "node":N, the part of that node (kept_faults.h)
@@ -29,6 +31,10 @@
 #include "tools/base/json.h"
 
 namespace failsim::cli {
+
+// An answer with only this key has a string of arbitrary bytes and length. The line then contains
+// the length instead, and the bytes follow it.
+inline constexpr char kRawContent[] = "raw_content";
 
 // Returns how long one side waits for the other. In lockstep, that is much longer than usual,
 // because a busy machine must not change a run.

@@ -116,15 +116,12 @@ incident::Evidence evidence_of_nodes(const ClusterDirectory& directory,
   return evidence;
 }
 
-// Returns false if the supervisor runs an older release, which does not know the command.
-bool has_saved_evidence(const ClusterDirectory& directory) {
-  try {
-    command_supervisor(directory, {{"command", "save-evidence"}});
-    return true;
-  } catch (const Failure& failure) {
-    if (failure.error.code != Code::kInvalidParameter) throw;
-    return false;
-  }
+incident::Evidence evidence_of_simulation(const ClusterDirectory& directory) {
+  const json::object answer = command_supervisor(directory, {{"command", "evidence"}});
+  Result<incident::Evidence> evidence =
+      incident::decode_evidence(std::string(answer.at(kRawContent).as_string()));
+  if (!evidence) fail(evidence.error());
+  return evidence.take();
 }
 
 void add_processes(incident::Evidence& evidence, const ClusterDirectory& directory) {
@@ -178,7 +175,9 @@ incident::Evidence cluster_evidence(const ClusterDirectory& directory) {
   const bool is_running = directory.supervised().has_value();
   const fs::path saved = directory.path() / incident::kEvidenceFile;
   incident::Evidence evidence;
-  if (description->is_virtual && (is_running ? has_saved_evidence(directory) : fs::exists(saved))) {
+  if (description->is_virtual && is_running) {
+    evidence = evidence_of_simulation(directory);
+  } else if (description->is_virtual && fs::exists(saved)) {
     evidence = read_evidence_file(saved);
   } else {
     evidence =

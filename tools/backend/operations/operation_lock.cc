@@ -39,6 +39,13 @@ OperationLock::OperationLock(const ClusterDirectory& directory, const std::strin
   take_file_lock(file_, mode == Mode::kShared ? LOCK_SH : LOCK_EX);
 }
 
+OperationLock::OperationLock(const ClusterDirectory& directory)
+    : file_(::open(directory.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
+  if (file_.get() < 0)
+    fail_errno("Opening " + directory.path().string() + " failed", "Check the permissions.");
+  take_file_lock(file_, LOCK_EX);
+}
+
 bool OperationLock::is_held(const ClusterDirectory& directory, const std::string& name) {
   return !take_file_lock(open_lock_file(directory, name), LOCK_EX | LOCK_NB);
 }

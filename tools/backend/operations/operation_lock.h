@@ -22,6 +22,10 @@ class OperationLock {
   OperationLock(const ClusterDirectory& directory, const std::string& name,
                 Mode mode = Mode::kExclusive);
 
+  // Waits for the exclusive lock of the directory itself. It creates no file, so a command that
+  // only reads can take it on a full disk.
+  explicit OperationLock(const ClusterDirectory& directory);
+
   // Takes the lock briefly to find out, so two callers must not ask at the same time.
   static bool is_held(const ClusterDirectory& directory, const std::string& name);
 

@@ -7,21 +7,26 @@
 
 namespace failsim::cli {
 
+std::string EvidenceSaver::encoded() const {
+  return encode_evidence(sim::evidence_of(world_));
+}
+
 std::optional<Error> EvidenceSaver::save() {
   constexpr int kPausePerCost = 100;  // Saving takes at most 1 % of the supervisor's time.
   const auto began = Backend::Clock::now();
-  auto error =
-      node::write_file_atomically(host_.options().directory.path() / incident::kEvidenceFile,
-                                  encode_evidence(sim::evidence_of(world_)));
+  auto error = node::write_file_atomically(
+      host_.options().directory.path() / incident::kEvidenceFile, encoded());
   pause_ = std::max<Backend::Clock::duration>(kShortestPause,
                                               kPausePerCost * (Backend::Clock::now() - began));
   due_ = Backend::Clock::time_point::max();
+  if (error) save_soon();
   return error;
 }
 
 Backend::Clock::time_point EvidenceSaver::advance() {
   if (due_ > Backend::Clock::now()) return due_;
-  if (const auto error = save()) host_.say(error->message);
+  const std::optional<Error> error = save();
+  if (!std::exchange(has_failed_, error.has_value()) && error) host_.say(error->message);
   return due_;
 }
 

@@ -8,6 +8,7 @@
 #include "node/loop/step_log.h"
 #include "storage/recording.h"
 #include "tools/backend/birth.h"
+#include "tools/backend/client/control.h"
 #include "tools/backend/machine_commands.h"
 #include "tools/backend/simulation/machine_orders.h"
 #include "tools/backend/simulation/world_evidence.h"
@@ -74,7 +75,7 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
   void follow();
   NodeId member_in(const json::object& command) const;
   bool signal(const json::object& command);
-  void dump(NodeId member, const fs::path& file);
+  std::string dump(NodeId member);
   json::object run_time(const json::object& command);
   json::array executing_guests() const;
 
@@ -334,14 +335,8 @@ std::optional<json::object> VirtualBackend::own_command(const std::string& name,
     probe_ = kept_->make_probe(world_, command);
     return json::object();
   }
-  if (name == "save-evidence") {
-    if (const auto error = evidence_.save()) fail(*error);
-    return json::object();
-  }
-  if (name == "dump") {
-    dump(member_in(command), std::string(command.at("file").as_string()));
-    return json::object();
-  }
+  if (name == "evidence") return json::object{{kRawContent, evidence_.encoded()}};
+  if (name == "dump") return json::object{{kRawContent, dump(member_in(command))}};
   if (name == "time") {
     if (command.contains("is_paused")) clock_.set_paused(command.at("is_paused").as_bool());
     const Duration advanced = newest_state(world_).cluster().passed_ns();
@@ -391,7 +386,7 @@ NodeId VirtualBackend::member_in(const json::object& command) const {
   fail(Code::kNodeNotFound, "The simulation has no member " + plain(command.at("node")) + ".", "");
 }
 
-void VirtualBackend::dump(NodeId member, const fs::path& file) {
+std::string VirtualBackend::dump(NodeId member) {
   const std::unique_ptr<MemoryStore> database = world_.disk(member).content();
   database->open();
   const Result<Recovered> content = database->recover();
@@ -400,7 +395,7 @@ void VirtualBackend::dump(NodeId member, const fs::path& file) {
   config.self = member;
   config.store_id = database->identity().store_id;
   config.bootstrap = world_.bootstrap();
-  replace_file(file, encode_recording_start(config, content.value(), 0));
+  return encode_recording_start(config, content.value(), 0);
 }
 
 void VirtualBackend::save_snapshot(const std::string& name) {

@@ -3,9 +3,8 @@
 //
 // It takes these commands besides those of tools/backend/client/control.h:
 //
-//   signal        {"node","instance","signal"} -> {"sent"}: what a signal does to a real node
-//   dump          {"node","file"}: writes the node's database, as `failsim-node dump` does
-//   save-evidence writes evidence.json (evidence_saver.h)
+//   dump          {"node"} -> {"raw_content"}: the node's database, as `failsim-node dump` prints it
+//   evidence      -> {"raw_content"}: what evidence.json would contain now (evidence_saver.h)
 //   time          {"is_paused"?} -> {"time","advanced_ms","is_paused"}
 //   time-run      {"ns","ends_at_change"} -> {"ns","has_changed"}: skips for a short real time
 //   wall-time     -> {"ns"}: the simulated Unix time, without what `time advance` has added
