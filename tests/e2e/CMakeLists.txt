@@ -59,6 +59,7 @@ add_executable(e2e_test
   sweep_model_test.cc
   sweep_page_test.cc
   sweep_test.cc
+  user_files_test.cc
   virtual_cluster_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib whatif_trial OpenSSL::SSL project_options
   GTest::gtest GTest::gtest_main)

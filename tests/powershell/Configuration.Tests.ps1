@@ -147,6 +147,12 @@ Describe 'Configuration' {
         $warnings | Should -BeNullOrEmpty
     }
 
+    It 'does not replace another file by the report of a validation' {
+        Set-Content "$TestDrive/mine.htm" mine
+        { Test-Cluster -Include Network -ReportName "$TestDrive/mine" -ErrorAction Stop } | Should -Throw '*not a report*'
+        Get-Content "$TestDrive/mine.htm" | Should -Be mine
+    }
+
     It 'patches each node in turn while the VMs keep running' {
         $boot = (Invoke-Failsim object show vm web).guest.boot_id
         $null = Invoke-Failsim property set cluster AvailableUpdates KB1

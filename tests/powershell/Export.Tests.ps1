@@ -59,6 +59,15 @@ Describe 'Export' {
         { & $compare "$TestDrive/vms.csv" "$TestDrive/lab.csv" } | Should -Throw '*not a record*'
     }
 
+    It 'replaces only an empty file or its own earlier result' {
+        $file = New-Item "$TestDrive/again.yaml"
+        1..2 | ForEach-Object { & $script -Path $file -Cluster lab }
+        { & $script -Path $file -Cluster lab -Record } | Should -Throw '*not replaced*'
+        Set-Content $file 'failsim-cluster: 1'
+        { & $script -Path $file -Cluster lab } | Should -Throw '*not replaced*'
+        Get-Content $file | Should -Be 'failsim-cluster: 1'
+    }
+
     It 'is what tools/windows/export/assemble prints' {
         (Get-Content $script) -join "`n" | Should -BeExactly ((& "$(Split-Path $script)/../export/assemble") -join "`n")
     }

@@ -75,7 +75,7 @@ Describe 'Hardware' {
         $switch | Remove-VMSwitch -Force
     }
 
-    It 'has disks, which take room on the shared volume until their VM is removed' {
+    It 'has disks, which take room on the shared volume even after their VM is removed' {
         $free = { (Get-ClusterSharedVolume).SharedVolumeInfo.Partition.FreeSpace }
         $before = & $free
         $other = New-VM other 16MB -Generation 1 -Path D:\vms -NewVHDPath D:\vms\boot.vhd -NewVHDSizeBytes 1GB
@@ -94,6 +94,8 @@ Describe 'Hardware' {
         Get-VMHardDiskDrive new -ControllerLocation 0 | Remove-VMHardDiskDrive
         ($vm | Get-VMHardDiskDrive | Get-VHD).ParentPath | Should -Be "$volume\new\new.vhdx"
         $other | Stop-VM -TurnOff -Passthru | Remove-VM -Force
+        (Get-VHD $data.Path, D:\vms\boot.vhd).Size | Should -Be 5GB, 1GB
+        $null = foreach ($path in $data.Path, 'D:\vms\boot.vhd') { Invoke-Failsim disk delete $path }
         (& $free) - $before | Should -Be (10GB - 4MB) -Because 'the VM new has swapped its own disk for an empty one'
     }
 

@@ -15,8 +15,10 @@ add_library(launcher STATIC
   initial_state.cc
   launcher.cc
   machine_commands.cc
+  owned_files.cc
   readiness.cc
   readiness_watch.cc
+  ready_file.cc
   script_programs.cc
   shutdown.cc
   snapshot_files.cc

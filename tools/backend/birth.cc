@@ -27,6 +27,8 @@
 #include "cluster/state/seeded.h"
 #include "tools/backend/client/registry.h"
 #include "tools/backend/computer_records.h"
+#include "tools/backend/owned_files.h"
+#include "tools/backend/tie.h"
 #include "tools/base/draft.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
@@ -160,9 +162,20 @@ void format_prepared_stores(const ClusterDirectory& directory,
 
 // A marker says that what else lies there is ours, from a birth that did not end.
 void clear_unfinished(const ClusterDirectory& directory) {
-  for (std::uint32_t id = 1; id <= kLastMember; ++id) fs::remove_all(directory.node(id));
-  fs::remove_all(directory.volume());
+  for (std::uint32_t id = 1; id <= kLastMember; ++id)
+    remove_owned_folder(directory, directory.node(id));
+  remove_owned_folder(directory, directory.volume());
   release_reserved_instances(directory);
+}
+
+// A purge leaves the lock, and any files of the user. A new cluster may be created beside them.
+bool was_purged(const ClusterDirectory& directory) {
+  std::error_code absent;
+  if (!fs::is_regular_file(fs::symlink_status(directory.lock_file(), absent))) return false;
+  if (!fs::is_empty(directory.lock_file(), absent) && !read_tie(directory)) return false;
+  std::vector<fs::path> owned = owned_files(directory);
+  std::erase(owned, directory.supervisor_log());
+  return owned.empty();
 }
 
 fs::path executable_called(const std::string& name) {
@@ -258,7 +271,7 @@ void begin_creation(const ClusterDirectory& directory) {
 void check_creation(const ClusterDirectory& directory, const CreationOptions& options) {
   check_creation(options);
   std::error_code error;
-  if (fs::exists(creation_marker(directory), error)) return;
+  if (fs::exists(creation_marker(directory), error) || was_purged(directory)) return;
   for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), error)) {
     const fs::path name = entry.path().filename();
     if (name == "lock" || name == "supervisor.log") continue;

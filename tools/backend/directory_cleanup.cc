@@ -1,6 +1,5 @@
 #include "tools/backend/directory_cleanup.h"
 
-#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <fstream>
@@ -10,17 +9,8 @@
 #include <unistd.h>
 
 #include "cluster/base/units.h"
-#include "node/faults/fault_files.h"
-#include "node/incident/evidence_json.h"
-#include "node/journal/action_journal.h"
 #include "node/journal/program_files.h"
-#include "storage/breakpoint_file.h"
-#include "tools/backend/birth.h"
-#include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/operation_lock.h"
-#include "tools/backend/processes/node_disks.h"
-#include "tools/backend/snapshot_files.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -95,54 +85,6 @@ bool kill_leftovers(const ClusterDirectory& directory) {
   remove_file(directory.winrm_file());
   remove_file(directory.strict_file());
   return any;
-}
-
-void remove_content(const ClusterDirectory& directory, bool keeps_log) {
-  std::vector<fs::path> ours = {directory.cluster_file(),
-                                directory.volume(),
-                                directory.bootstrap_file(),
-                                directory.token_file(),
-                                directory.secret_file(),
-                                directory.certificate_file(),
-                                directory.certificate_key_file(),
-                                directory.endpoints_file(),
-                                directory.processes_file(),
-                                directory.supervisor_log(),
-                                directory.winrm_file(),
-                                directory.winrm_log(),
-                                directory.strict_file(),
-                                directory.coverage_file(),
-                                directory.remote(),
-                                directory.path() / "control.sock",
-                                directory.path() / "failpoints",
-                                directory.path() / node::FaultFiles::kFolder,
-                                lockstep_folder(directory),
-                                directory.path() / node::ActionJournal::kFolder,
-                                directory.path() / node::kProgramsFolder,
-                                directory.path() / incident::kEvidenceFile,
-                                directory.path() / kBreakpointsFolder,
-                                disks_folder(directory),
-                                directory.path() / kLinkFile,
-                                directory.path() / kNamesFile,
-                                directory.initial_state_file(),
-                                directory.reserved_instances_file(),
-                                snapshots_folder(directory),
-                                staged_restore(directory),
-                                locks_folder(directory),
-                                directory.backup_file()};
-  for (std::uint32_t node = 1; node <= kLastMember; ++node) ours.push_back(directory.node(node));
-  std::error_code absent;
-  for (const fs::directory_entry& entry : fs::directory_iterator(directory.path(), absent)) {
-    const fs::path& path = entry.path();
-    const fs::path original = fs::path(path).replace_extension();
-    // A process that is killed in replace_file() leaves such a file.
-    const bool is_draft =
-        path.extension().string().starts_with(".new-") &&
-        (std::ranges::count(ours, original) != 0 || original == creation_marker(directory));
-    if (is_draft || path.extension() == ".fsobs") ours.push_back(path);
-  }
-  if (keeps_log) std::erase(ours, directory.supervisor_log());
-  for (const fs::path& path : ours) remove_tree(path);
 }
 
 void remove_tree(const fs::path& path) {

@@ -1,4 +1,4 @@
-// Removes the processes and the files of a cluster, for the launcher and the watchdog.
+// Ends the leftover processes of a cluster, for the launcher and the watchdog.
 #pragma once
 
 #include "tools/backend/client/directory.h"
@@ -14,9 +14,6 @@ bool kill_leftovers(const ClusterDirectory& directory);
 // Kills the sandboxes of remote clients. Bubblewrap lets a sandbox outlive a gateway that exits
 // while the sandbox is being set up.
 void kill_sandboxes(const ClusterDirectory& directory);
-
-// Removes a stopped cluster's files, except its lock. Other files in the directory stay.
-void remove_content(const ClusterDirectory& directory, bool keeps_log = false);
 
 // Removes a file, or a directory with its content. It may be gone already.
 void remove_tree(const fs::path& path);

@@ -20,7 +20,9 @@
 #include "tools/backend/directory_cleanup.h"
 #include "tools/backend/directory_lock.h"
 #include "tools/backend/gateway.h"
+#include "tools/backend/owned_files.h"
 #include "tools/backend/processes/cluster_network.h"
+#include "tools/backend/ready_file.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/snapshot_manifest.h"
 #include "tools/backend/supervisor.h"
@@ -142,21 +144,6 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
   return remembered(options, *found);
 }
 
-// One that a killed cluster has left must not be taken for this one's.
-void clear_ready_file(const fs::path& file) {
-  std::error_code absent;
-  const fs::file_status found = fs::symlink_status(file, absent);
-  if (fs::exists(found) && !fs::is_regular_file(found)) {
-    fail_usage("--ready-file " + file.string() + " exists and is not a regular file.",
-               "Name a file that can be replaced.");
-  }
-  if (::access(file.parent_path().c_str(), W_OK) != 0) {
-    fail_errno("--ready-file cannot be written in " + file.parent_path().string(),
-               "Name a file in a writable directory.");
-  }
-  remove_file(file);
-}
-
 ClusterDescription prepare(const LaunchOptions& options) {
   if (!options.ready_file.empty()) clear_ready_file(options.ready_file);
   ClusterDescription description = make_or_take_up(options);
@@ -166,6 +153,7 @@ ClusterDescription prepare(const LaunchOptions& options) {
 
 // Before a directory is made or a lock is taken.
 void check(const LaunchOptions& options) {
+  if (!options.ready_file.empty()) check_ready_file(options.ready_file, options.directory);
   const std::optional<ClusterDescription> found = options.directory.description();
   if (found && options.fresh) {
     check_creation(options.birth);

@@ -23,7 +23,9 @@
 #include "tools/backend/control_endpoint.h"
 #include "tools/backend/gateway.h"
 #include "tools/backend/machine_commands.h"
+#include "tools/backend/owned_files.h"
 #include "tools/backend/readiness_watch.h"
+#include "tools/backend/ready_file.h"
 #include "tools/backend/shutdown.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/base/errors.h"
@@ -88,7 +90,7 @@ class Supervisor final : public BackendHost {
 
   json::object endpoints(const RunningProcesses& running) const;
   void publish() override;
-  void write_ready_file(json::object content) const;
+  void publish_ready_file(json::object content) const;
   void close_down();
   void say(const std::string& text) const override;
   void note(const incident::ActionNote& note) const override {
@@ -329,7 +331,7 @@ json::object Supervisor::obey_about_snapshot(const std::string& verb, const json
   }
   stage_snapshot_files(options_.directory, text_in(command, "name"));
   remove_file(options_.directory.endpoints_file());  // The client waits for the next one.
-  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  remove_ready_file(options_.ready_file, options_.directory);
   reset_ = command;
   say("resetting to the snapshot " + text_in(command, "name"));
   stop(SIGKILL);
@@ -416,14 +418,18 @@ void Supervisor::publish() {
   register_cluster();
   json::object found = endpoints(running);
   replace_file(options_.directory.endpoints_file(), json::serialize(found) + "\n");
-  if (!options_.ready_file.empty()) write_ready_file(std::move(found));
+  if (!options_.ready_file.empty()) publish_ready_file(std::move(found));
 }
 
 // With the secrets, which endpoints.json only points to.
-void Supervisor::write_ready_file(json::object content) const {
-  content["token"] = options_.directory.token();
+void Supervisor::publish_ready_file(json::object content) const {
   if (gateway_ && gateway_->access()) content["winrm"] = *gateway_->access();
-  replace_file(options_.ready_file, json::serialize(content) + "\n");
+  try {
+    write_ready_file(options_.ready_file, options_.directory, std::move(content));
+  } catch (const Failure& failure) {
+    if (failure.error.code != Code::kAlreadyExists) throw;
+    say(failure.error.message);  // The user has put another file there, and the cluster goes on.
+  }
 }
 
 void Supervisor::close_down() {
@@ -432,13 +438,14 @@ void Supervisor::close_down() {
   readiness_.join();
   if (reset_) return;  // This process remains the cluster's supervisor.
   remove_file(options_.directory.endpoints_file());
-  if (!options_.ready_file.empty()) remove_file(options_.ready_file);
+  remove_ready_file(options_.ready_file, options_.directory);
   remove_file(options_.directory.strict_file());
   remove_file(options_.directory.processes_file());
   remove_file(options_.directory.path() / "control.sock");
   Registry(state_directory()).forget(options_.directory.path());
   fs::remove_all(staged_restore(options_.directory));  // A reset may have been canceled.
-  if (options_.description.is_virtual) fs::remove_all(snapshots_folder(options_.directory));
+  if (options_.description.is_virtual)
+    remove_owned_folder(options_.directory, snapshots_folder(options_.directory));
   say("all processes have ended");
 }
 

@@ -16,6 +16,8 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/registry.h"
 #include "tools/backend/directory_cleanup.h"
+#include "tools/backend/owned_files.h"
+#include "tools/backend/ready_file.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {
@@ -140,27 +142,15 @@ class WatchdogProcess {
     kill_leftovers(directory_);
     kill_sandboxes(directory_);
     Registry(state_directory()).forget(directory_.path());
-    remove_ready_file();
+    remove_ready_file(ready_file_, directory_);
     if (tie->is_temporary) delete_cluster(*tie);
     return true;
-  }
-
-  // Another cluster may have been given the same file in the meantime.
-  void remove_ready_file() const {
-    if (!fs::is_regular_file(ready_file_)) return;
-    const std::optional<json::object> ready = parse_object(read_file(ready_file_).value_or(""));
-    if (ready && text_in(*ready, "directory"_opt) == directory_.path()) remove_file(ready_file_);
   }
 
   // The lock file goes last, because a launch that finds the tie in it waits for this process.
   void delete_cluster(const Tie& tie) const {
     remove_content(directory_, tie.keeps_log);
     remove_file(creation_marker(directory_));
-    if (tie.created_directories > 0) {
-      for (const fs::directory_entry& entry : fs::directory_iterator(directory_.path())) {
-        if (entry.path() != directory_.lock_file()) remove_tree(entry.path());
-      }
-    }
     remove_created_directories(directory_, tie);
   }
 

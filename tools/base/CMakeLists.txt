@@ -5,6 +5,7 @@ add_library(tools_base STATIC
   files.cc
   json.cc
   json_socket.cc
+  output_file.cc
   process.cc
   readable.cc
   spawn.cc

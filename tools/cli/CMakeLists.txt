@@ -18,6 +18,7 @@ add_library(failsim_cli STATIC
   merged_logs.cc
   migration_account.cc
   named_verb.cc
+  page_option.cc
   plant.cc
   problem_source.cc
   row_filter.cc

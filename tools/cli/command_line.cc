@@ -14,6 +14,7 @@
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "tools/backend/client/http.h"
+#include "tools/check/report/run_directory.h"
 #include "tools/cli/aliases.h"
 #include "tools/cli/command_groups.h"
 #include "tools/cli/exit_codes.h"
@@ -82,6 +83,14 @@ bool names_vms_to_migrate(const std::vector<std::string>& typed) {
   }
   return words.size() > 1 && words[0] == "migrate" &&
          !request::is_migration_subcommand(std::span(words).subspan(1));
+}
+
+// A report is written after the work, so its folder is checked before.
+void check_report_option(const Arguments& arguments) {
+  const std::string folder = arguments.text("--report");
+  if (folder.empty() && !arguments.given("--report")) return;
+  if (const auto refused = history::refuse_runs_folder(folder.empty() ? "runs" : folder))
+    fail(*refused);
 }
 
 struct DeclaredVerb {
@@ -401,7 +410,9 @@ int CommandLine::run(int count, const char* const* words) {
   }
   if (declared.verb == &help_verb_) return help(context, arguments_of(declared));
   add_command_to_user_agent(declared.verb->path);
-  return declared.verb->run(context, arguments_of(declared));
+  const Arguments arguments = arguments_of(declared);
+  check_report_option(arguments);
+  return declared.verb->run(context, arguments);
 }
 
 // How errors are to be shown, even when the words could not be parsed.

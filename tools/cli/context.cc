@@ -117,6 +117,16 @@ Client& Context::client() {
   return *client_;
 }
 
+void Context::require_chosen_cluster(const std::string& command) const {
+  if (!options_.directory.empty() || !options_.cluster.empty()) return;
+  const fs::path running = directory().path();
+  std::error_code absent;
+  if (fs::equivalent(running, default_directory(kDefaultClusterName), absent)) return;
+  fail_usage("`failsim " + command + "` destroys data, and does not name the cluster " +
+                 description().name + " in " + running.string() + ".",
+             "If you mean that cluster, add: --dir " + shell_word(running.string()));
+}
+
 void Context::confirm(const std::string& warning) {
   output_.message("Warning: " + warning);
   if (options_.yes || options_.json || !is_interactive()) return;

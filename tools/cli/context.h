@@ -41,6 +41,10 @@ class Context {
   // Returns the cluster that stopped last, unless a cluster is running or the options choose one.
   std::optional<ClusterDirectory> last_stopped() const;
 
+  // A command that destroys data calls this first. It throws a usage error if the options choose no
+  // cluster, and the only running one is not in the directory of a plain `failsim up`.
+  void require_chosen_cluster(const std::string& command) const;
+
   // Prints a warning before a dangerous step. If a user is at the terminal and has not given --yes,
   // it asks whether to continue, and throws a Failure unless the answer is yes.
   void confirm(const std::string& warning);
@@ -53,6 +57,8 @@ class Context {
 
 // Throws a Failure if the directory contains no cluster.
 ClusterDescription description_of(const ClusterDirectory& chosen);
+
+inline constexpr const char* kDefaultClusterName = "failsim";
 
 // Where `up` keeps a cluster of this name unless --dir says otherwise.
 fs::path default_directory(const std::string& cluster_name);

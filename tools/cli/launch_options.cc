@@ -23,7 +23,7 @@ constexpr std::uint64_t kSmallestRecordLimit = std::uint64_t{1} << 20;
 
 std::string cluster_name(const Context& context, const Arguments& arguments) {
   if (arguments.given("--name")) return arguments.text("--name");
-  return context.options().cluster.empty() ? "failsim" : context.options().cluster;
+  return context.options().cluster.empty() ? kDefaultClusterName : context.options().cluster;
 }
 
 std::optional<std::uint64_t> record_limit(const Arguments& arguments) {

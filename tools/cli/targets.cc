@@ -106,6 +106,7 @@ std::vector<std::string> selected_objects(Context& context, const std::string& v
   if (names.empty()) {
     context.output().message("There is nothing for " + command + " to do.");
   } else if (destroys_data(verb)) {
+    context.require_chosen_cluster(verb);
     context.confirm(command + " cannot be undone, and applies to " + first_names(names, 5) + ".");
   }
   return names;

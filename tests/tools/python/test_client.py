@@ -100,3 +100,14 @@ def test_the_program_is_looked_up_once(cluster: Cluster, tmp_path: Path, monkeyp
     assert cluster.failsim("vm", "list") == []
     with pytest.raises(FileNotFoundError, match="not on the PATH"):
         Cluster(tmp_path)
+
+
+def test_a_block_deletes_neither_an_older_cluster_nor_a_file_of_the_user(tmp_path: Path) -> None:
+    with Cluster(tmp_path) as outer:
+        outer.start(on="virtual")
+        with pytest.raises(CalledProcessError), Cluster(tmp_path) as inner:
+            inner.start(on="virtual")
+        assert outer.ask("/v1/vms") == []
+        outer.ready_file.write_text("mine")
+    assert not outer.directory.exists()
+    assert outer.ready_file.read_text() == "mine"

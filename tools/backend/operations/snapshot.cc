@@ -13,6 +13,7 @@
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
+#include "tools/backend/owned_files.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/snapshot_manifest.h"
 #include "tools/base/draft.h"
@@ -129,7 +130,7 @@ void require_no_faults(Client& client) {
 
 fs::path existing_snapshot(const ClusterDirectory& directory, const std::string& name) {
   fs::path snapshot = snapshots_folder(directory) / name;
-  if (fs::exists(snapshot)) return snapshot;
+  if (is_snapshot(snapshot)) return snapshot;
   fail(Code::kNotFound, "There is no snapshot named \"" + shortened(name) + "\".",
        "List the snapshots: failsim snapshot list");
 }
@@ -146,6 +147,12 @@ json::object snapshot_row(const std::string& name, const json::object& manifest)
 json::object save_snapshot(Client& client, const std::string& name) {
   const ClusterDirectory& directory = client.directory();
   const OperationLock lock = lock_snapshots(directory);
+  const fs::path place = snapshots_folder(directory) / name;
+  if (fs::exists(fs::symlink_status(place)) && !is_snapshot(place)) {
+    fail(Code::kAlreadyExists,
+         place.string() + " already exists and is not a snapshot, so it is not replaced.",
+         "Choose another name.");
+  }
   require_running_without_recording(client);
   require_no_faults(client);
   // Without quorum, this read fails at once, whereas the next steps would wait.
@@ -206,7 +213,7 @@ json::array list_snapshots(const ClusterDirectory& directory) {
   json::array rows;
   for (const std::string& name : names) {
     const fs::path snapshot = snapshots_folder(directory) / name;
-    if (name.starts_with('.') || !fs::is_directory(snapshot)) continue;
+    if (name.starts_with('.') || !is_snapshot(snapshot)) continue;
     if (const std::optional<json::object> manifest = read_manifest(snapshot)) {
       rows.push_back(snapshot_row(name, *manifest));
     } else {

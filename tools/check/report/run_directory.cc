@@ -6,6 +6,7 @@
 #include <string>
 #include <system_error>
 
+#include <fnmatch.h>
 #include <unistd.h>
 
 namespace failsim::history {
@@ -43,8 +44,22 @@ std::error_code point_latest_at(const fs::path& runs, const std::string& id) {
 
 }  // namespace
 
+std::optional<Error> refuse_runs_folder(const fs::path& runs) {
+  const fs::path latest = runs / "latest";
+  std::error_code absent;
+  if (!fs::exists(fs::symlink_status(latest, absent))) return std::nullopt;
+  const fs::path run = fs::read_symlink(latest, absent);
+  if (::fnmatch("+([0-9])-+([0-9])?(-+([0-9]))", run.c_str(), FNM_EXTMATCH) == 0)
+    return std::nullopt;
+  return Error{Code::kAlreadyExists,
+               "The report cannot be written: '" + latest.string() +
+                   "' already exists and is not a link to a report, so it is not replaced.",
+               "Choose another directory with --report."};
+}
+
 Result<fs::path> create_run_directory(const fs::path& runs,
                                       std::chrono::system_clock::time_point now) {
+  if (auto refused = refuse_runs_folder(runs)) return *refused;
   std::error_code failed;
   fs::create_directories(runs, failed);
   if (failed) return cannot("creating", runs, failed);

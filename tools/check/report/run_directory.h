@@ -3,11 +3,15 @@
 
 #include <chrono>
 #include <filesystem>
+#include <optional>
 #include <string_view>
 
 #include "cluster/base/error.h"
 
 namespace failsim::history {
+
+// Returns an error if `runs` has an entry `latest` that is not the link to a run's directory.
+std::optional<Error> refuse_runs_folder(const std::filesystem::path& runs);
 
 // Creates a directory for a run that is reported now, and makes `latest` beside it mean it. The
 // name is the time (UTC) and, when that is taken, a number: two runs never share one. kWriteFault

@@ -7,25 +7,25 @@
 #include "tools/backend/operations/supervised_cluster.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/base/draft.h"
+#include "tools/base/output_file.h"
 #include "tools/cli/verb.h"
 #include "tools/control/members.h"
 
 namespace failsim::cli {
 namespace {
 
+// An earlier backup cannot be made again, so it is never replaced.
+constexpr OutputKind kBackupKind = {"a backup", nullptr, true};
+
 int back_up(Context& context, const Arguments& arguments) {
   const std::string cluster = context.description().name;
   const std::string file = arguments.text("FILE");
   const OperationLock lock = lock_snapshots(context.directory());
-  std::error_code absent;
-  if (fs::exists(file, absent)) {
-    fail(Code::kAlreadyExists, file + " already exists.",
-         "Choose another name, or remove the file.");
-  }
+  const OutputFile output(file, kBackupKind);
   const Recording content = newest_store_content(context.directory());
   Recovered backup = content.recovered();
   add_backup_rows(backup, read_computer_records(context.directory()));
-  replace_file(fs::absolute(file), encode_recording_start(content.config(), backup, 0));
+  output.write(encode_recording_start(content.config(), backup, 0));
   const std::string node = context.names().node(content.config().self);
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node}});

@@ -141,6 +141,7 @@ int down(Context& context, const Arguments& arguments) {
          "To delete the one that stopped last: failsim down --purge --dir " +
              shell_word(stopped->path().string()));
   }
+  if (arguments.flag("--purge")) context.require_chosen_cluster("down --purge");
   const ClusterDirectory directory = context.directory();
   const ClusterDescription description = context.description();
   if (arguments.flag("--offline") && directory.processes())
@@ -171,6 +172,7 @@ int down(Context& context, const Arguments& arguments) {
 
 int reset_to(Context& context, const std::string& name) {
   check_name("snapshot", name);
+  context.require_chosen_cluster("reset");
   const json::object snapshot = reset_to_snapshot(context.client(), name);
   if (context.json()) context.output().data(snapshot);
   context.output().message("Cluster " + context.description().name + " is reset to the snapshot " +
@@ -180,6 +182,7 @@ int reset_to(Context& context, const std::string& name) {
 
 int reset_verb(Context& context, const Arguments& arguments) {
   if (arguments.given("--to")) return reset_to(context, arguments.text("--to"));
+  context.require_chosen_cluster("reset");
   const ResetDone done = reset_cluster(context.client());
   if (context.json()) context.output().data(to_json(done));
   context.output().message("Cluster " + context.description().name +
@@ -227,7 +230,9 @@ std::vector<Verb> cluster_verbs() {
        {flag("--offline",
              "First take every group offline with its `OfflineAction`, which saves a VM by "
              "default. The next `up` brings the groups back"),
-        flag("--purge", "Also delete the cluster's data")},
+        flag("--purge",
+             "Also delete the cluster's data. A cluster with its own name or directory must be "
+             "chosen with --cluster or --dir")},
        "  failsim down\n  failsim down --offline\n  failsim down --cluster lab\n",
        down},
       {"reset",

@@ -1,10 +1,10 @@
 // The commands `explain incident` and `explain migration`.
-#include <fstream>
 #include <sstream>
 
 #include "node/incident/page.h"
 #include "node/incident/render.h"
 #include "tools/cli/evidence_source.h"
+#include "tools/cli/page_option.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -15,40 +15,39 @@ incident::Evidence evidence_asked_for(Context& context, const Arguments& argumen
                                       : chosen_evidence(context);
 }
 
-int print_explanation(Context& context, const Arguments& arguments, const json::object& account,
-                      const std::string& text) {
-  const std::string page = arguments.text("--page");
-  if (arguments.given("--page") &&
-      !(std::ofstream(page) << incident::page_of(account) << std::flush))
-    fail_errno("Writing " + page + " failed", "Choose a writable file.");
+int print_explanation(Context& context, const std::optional<OutputFile>& page,
+                      const json::object& account, const std::string& text) {
+  if (page) page->write(incident::page_of(account));
   if (context.json()) {
     context.output().data(account);
   } else {
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) context.output().line(line);
   }
-  if (arguments.given("--page"))
-    context.output().message("The page is " + page + ": open it in a browser.");
+  if (page)
+    context.output().message("The page is " + page->path().string() + ": open it in a browser.");
   return 0;
 }
 
 int explain_incident(Context& context, const Arguments& arguments) {
   since_time(arguments, 0);  // A malformed time is reported before anything is read.
+  const std::optional<OutputFile> page = page_asked_for(arguments, kAccountPage);
   const incident::Evidence evidence = evidence_asked_for(context, arguments);
   const json::object account = incident::to_json(
       incident::account_of(evidence, since_time(arguments, present_of(evidence))));
-  return print_explanation(context, arguments, account, incident::account_text(account));
+  return print_explanation(context, page, account, incident::account_text(account));
 }
 
 int explain_migration(Context& context, const Arguments& typed) {
   const std::string first = typed.text("VM");
   const bool has_only_path = !typed.given("DIRECTORY") && first.find('/') != std::string::npos;
   const Arguments arguments = has_only_path ? typed.with("DIRECTORY", first).with("VM", "") : typed;
+  const std::optional<OutputFile> page = page_asked_for(arguments, kAccountPage);
   const auto found =
       incident::migration_account_of(evidence_asked_for(context, arguments), arguments.text("VM"));
   if (!found) fail(found.error());
   const json::object account = incident::to_json(found.value());
-  return print_explanation(context, arguments, account, incident::migration_text(account));
+  return print_explanation(context, page, account, incident::migration_text(account));
 }
 
 }  // namespace

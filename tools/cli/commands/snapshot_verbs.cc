@@ -20,6 +20,7 @@ int save_snapshot_verb(Context& context, const Arguments& arguments) {
 int delete_snapshot_verb(Context& context, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   check_name("snapshot", name);
+  context.require_chosen_cluster("snapshot delete");
   const json::object deleted = delete_snapshot(context.client().directory(), name);
   if (context.json()) context.output().data(deleted);
   context.output().message("The snapshot " + name + " was deleted.");

@@ -1,7 +1,5 @@
 // The commands `export`, which writes a cluster file, and `whatif`, which predicts the effect of
 // failures on that cluster.
-#include <cerrno>
-#include <fstream>
 #include <iostream>
 
 #include <unistd.h>
@@ -17,6 +15,7 @@
 #include "tools/backend/operations/store_content.h"
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
+#include "tools/cli/page_option.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {
@@ -126,34 +125,20 @@ whatif::Question question_in(const Arguments& arguments) {
   return question;
 }
 
-[[noreturn]] void fail_to_write(const std::string& page) {
-  fail_errno("Writing " + page + " failed", "Choose a writable file.");
-}
-
-// The analysis of a large cluster takes long, so a wrong path is reported before it.
-void check_writable(const std::string& page) {
-  if (::access(page.c_str(), W_OK) == 0) return;
-  const bool is_new = errno == ENOENT && !page.empty();
-  if (!is_new || ::access(fs::absolute(page).parent_path().c_str(), W_OK) != 0) fail_to_write(page);
-}
-
 // Fails if there is no answer. Otherwise writes the page and the JSON, if they are asked for.
 template <typename Answer>
-Answer report_answer(const Context& context, const Arguments& arguments, Result<Answer> result) {
+Answer report_answer(const Context& context, const std::optional<OutputFile>& page,
+                     Result<Answer> result) {
   if (!result && result.error().code != Code::kInvalidParameter) fail(result.error());
   if (!result) fail_usage(result.error().message, result.error().next);
-  if (arguments.given("--page")) {
-    const std::string page = arguments.text("--page");
-    if (!(std::ofstream(page) << whatif::as_page(result.value()) << std::flush))
-      fail_to_write(page);
-  }
+  if (page) page->write(whatif::as_page(result.value()));
   if (context.json()) whatif::write_json(result.value(), std::cout);
   return result.take();
 }
 
 int what_if(Context& context, const Arguments& arguments) {
   const whatif::Question question = question_in(arguments);
-  if (arguments.given("--page")) check_writable(arguments.text("--page"));
+  const std::optional<OutputFile> page = page_asked_for(arguments, kWhatIfPage);
   whatif::Subject cluster = cluster_asked_about(context, arguments);
   if (arguments.flag("--realistic"))
     cluster.state.put_property(ObjectKind::kCluster, "", "Realistic", Value::dword(1));
@@ -161,11 +146,11 @@ int what_if(Context& context, const Arguments& arguments) {
     cluster.state.put_property(ObjectKind::kCluster, "", "S2DEnabled", Value::dword(1));
   if (arguments.flag("--rolling")) {
     const auto night =
-        report_answer(context, arguments, whatif::night_answer_to(question, cluster));
+        report_answer(context, page, whatif::night_answer_to(question, cluster));
     if (!context.json()) std::cout << whatif::as_text(night) << std::flush;
     return night.has_passed() ? 0 : kExitFailed;
   }
-  const auto answer = report_answer(context, arguments, whatif::answer_to(question, cluster));
+  const auto answer = report_answer(context, page, whatif::answer_to(question, cluster));
   if (!context.json()) std::cout << whatif::as_text(answer, screen_of(STDOUT_FILENO)) << std::flush;
   return answer.requirement && !answer.requirement->is_met() ? kExitFailed : 0;
 }

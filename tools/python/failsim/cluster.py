@@ -29,7 +29,10 @@ PRINTS_LINES = re.compile(r"((-y|--yes|--\S+=\S*|(?!--yes)--[^ =]+ \S+) )*(event
 
 
 class Cluster:
-    """A cluster whose files are in `folder`. As a context manager, it is deleted at the end of the block."""
+    """A cluster whose files are in `folder`. As a context manager, it is deleted at the end of the block.
+
+    A cluster that existed before the block is not deleted. It is stopped if the block has started it.
+    """
 
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         # The paths are absolute, because a test may change the PATH and the working directory.
@@ -42,24 +45,32 @@ class Cluster:
         self.ready_file = self.directory.with_name("ready.json")
         self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         self.guests: list[Guest] = []
+        self._existed = False
+        self._was_started = False
 
     def __enter__(self) -> Cluster:
+        self._existed = self._exists()
         return self
 
     def __exit__(self, *exception: object) -> None:
-        self.delete()
+        if not self._existed:
+            self.delete()
+        elif self._was_started and self._exists():
+            self.failsim("down")
 
     def start(self, *options: Word, on: Backend = "processes") -> None:
         """Runs `failsim up` with these options. The cluster stops at the latest when this process ends."""
         self.directory.parent.mkdir(parents=True, exist_ok=True)
         self._variables["FAILSIM_EXIT_WITH"] = str(os.getpid())  # It also applies if a test runs `up` again.
         self.failsim("up", "--detach", "--on", on, "--exit-with", os.getpid(), "--ready-file", self.ready_file, *options)
+        self._was_started = True
 
     def delete(self) -> None:
         """Stops the cluster and deletes its data, if the cluster exists."""
-        if (self.directory / "cluster.json").exists():
+        if self._exists():
             self.failsim("down", "--purge")
-            self.ready_file.unlink(missing_ok=True)  # A supervisor that was killed has not removed it.
+            if self._has_ready_file():  # A supervisor that was killed has not removed it.
+                self.ready_file.unlink(missing_ok=True)
 
     @property
     def ready(self) -> dict[str, Any]:
@@ -145,6 +156,16 @@ class Cluster:
     def incident(self) -> str:
         """Returns the account of what has happened and why, even if the cluster has no quorum or has stopped."""
         return self._run("explain", "incident", timeout=INCIDENT_SECONDS).decode(errors="replace").rstrip()
+
+    def _exists(self) -> bool:
+        return (self.directory / "cluster.json").exists()
+
+    def _has_ready_file(self) -> bool:
+        """Returns false if the file is missing, is the user's, or is that of another cluster."""
+        try:
+            return Path(self.ready["directory"]).resolve() == self.directory.resolve()
+        except (OSError, ValueError, TypeError, KeyError):
+            return False
 
     def _supervisor(self) -> object:
         """Identifies the process of the last `up`. Returns None after `down`."""

@@ -11,7 +11,8 @@ it explain each field. Whatever the file cannot express becomes a warning in it,
 file has no accounts or notes, but names may contain IP addresses unless you use -Anonymize.
 
 .PARAMETER Path
-The file to write, as UTF-8. Without it, the script writes to the pipeline.
+The file to write, as UTF-8. Without it, the script writes to the pipeline. An existing file is replaced only if it is
+empty, or an earlier result of the same kind.
 
 .PARAMETER Cluster
 The name of the cluster, if it is not the local cluster.
@@ -37,7 +38,17 @@ param([string] $Path, [string] $Cluster, [switch] $Anonymize, [switch] $Record)
 Set-StrictMode -Version 3
 $ErrorActionPreference = 'Stop'
 
+$OutputFile = if ($Path) { $PSCmdlet.GetUnresolvedProviderPathFromPSPath($Path) }
+$FormatLine = 'failsim-cluster: 1  # the version of this format'
+if ($Path -and [IO.File]::Exists($OutputFile) -and (Get-Item -LiteralPath $OutputFile -Force).Length -gt 0 -and
+    $OutputFile -notmatch '^/dev/(std|fd/)') {
+    $firstLine = if ($Record) { '"Kind","Object","Name","Type","Value"' } else { $FormatLine }
+    if ((Get-Content -LiteralPath $OutputFile -TotalCount 1) -cne $firstLine) {
+        throw "$Path already exists and is not an earlier result of this script, so it is not replaced."
+    }
+}
+
 function Write-Result([string[]] $Lines) {
     if (-not $Path) { return $Lines }
-    [IO.File]::WriteAllLines($PSCmdlet.GetUnresolvedProviderPathFromPSPath($Path), $Lines)
+    [IO.File]::WriteAllLines($OutputFile, $Lines)
 }

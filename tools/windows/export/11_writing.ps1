@@ -59,7 +59,7 @@ $body = @(
 $warnings = @(Format-Gap)
 $warnings | ForEach-Object { Write-Warning $_ }
 $lines = @(
-    'failsim-cluster: 1  # the version of this format'
+    $FormatLine
     if ($warnings) { 'warnings:  # what this file lacks or simplifies' }
     $warnings | ForEach-Object { "  - $(Format-Text $_)" }
     $body)

@@ -11,7 +11,11 @@
 #include "tools/analysis/sweep/program/mocks.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/script_program.h"
+#include "tools/backend/birth.h"
+#include "tools/backend/directory_cleanup.h"
+#include "tools/backend/owned_files.h"
 #include "tools/backend/script_programs.h"
+#include "tools/backend/tie.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -31,7 +35,7 @@ void check_places(const Options& options) {
     fail_usage("The report cannot be inside --dir, which is removed after the sweep.",
                "Choose another --report.");
   }
-  if (options.directory && fs::exists(options.directory->path(), absent)) {
+  if (options.directory && fs::exists(fs::symlink_status(options.directory->path(), absent))) {
     fail(Code::kAlreadyExists,
          "A sweep creates its own cluster and removes it afterwards, but " +
              options.directory->path().string() + " exists.",
@@ -39,17 +43,27 @@ void check_places(const Options& options) {
   }
 }
 
+// The directory stays if the swept command has put files of its own there.
+void remove_chosen_directory(const ClusterDirectory& directory) {
+  remove_content(directory);
+  remove_file(creation_marker(directory));
+  remove_created_directories(directory, {.owner = {}, .watchdog = {}, .created_directories = 1});
+}
+
 fs::path guarded_scratch_folder(const Options& options) {
   std::string folder = (fs::absolute(fs::temp_directory_path()) / "failsim-sweep-XXXXXX").string();
   if (::mkdtemp(folder.data()) == nullptr)
     fail_errno("Creating " + folder + " failed", "Set TMPDIR to a writable directory.");
   continue_under_guard([&] {
-    std::error_code error;
-    fs::remove_all(folder, error);
-    if (!error && options.directory) fs::remove_all(options.directory->path(), error);
-    if (error)
-      std::cerr << "failsim: The sweep's clusters could not be removed: " << error.message()
-                << ".\n";
+    const char* const complaint = "failsim: The sweep's clusters could not be removed: ";
+    try {
+      remove_tree(folder);
+      if (options.directory) remove_chosen_directory(*options.directory);
+    } catch (const Failure& failure) {
+      std::cerr << complaint << failure.error.message << '\n';
+    } catch (const fs::filesystem_error& error) {
+      std::cerr << complaint << error.what() << '\n';
+    }
   });
   return folder;
 }

@@ -123,8 +123,14 @@ function Write-Report([Management.Automation.PSCmdlet] $Cmdlet, [string] $Path, 
     if (-not [IO.Directory]::Exists([IO.Path]::GetDirectoryName($file))) {
         throw (New-Refusal PSArgument ObjectNotFound "The folder of '$Path' does not exist.")
     }
+    $head = '<meta charset="utf-8"><title>'
+    # Outside the gateway, the file is on the user's own disk, where only an earlier report may be replaced.
+    $former = -not $env:FAILSIM_DRIVE -and [IO.File]::Exists($file) ? [IO.File]::ReadAllText($file) : ''
+    if ($former -and $former -notmatch "(?s)^<!DOCTYPE html PUBLIC .*<head>\s*$head") {
+        throw (New-Refusal PSArgument ResourceExists "'$Path' already exists and is not a report, so it is not replaced.")
+    }
     $heading = [Net.WebUtility]::HtmlEncode($Title)
-    $page = $Rows | ConvertTo-Html -Head "<meta charset=`"utf-8`"><title>$heading</title>" -Body "<h1>$heading</h1>"
+    $page = $Rows | ConvertTo-Html -Head "$head$heading</title>" -Body "<h1>$heading</h1>"
     [IO.File]::WriteAllLines($file, [string[]] $page)
     Get-Item -LiteralPath $file
 }

@@ -91,7 +91,7 @@ function New-VM {
 
 function Remove-VM {
     # .SYNOPSIS
-    # Deletes a VM. Behind the gateway its disks remain, as on Windows; elsewhere a disk is deleted with its last VM.
+    # Deletes a VM. The virtual hard disks that were created for it or attached to it remain, as on Windows.
     [CmdletBinding(SupportsShouldProcess, DefaultParameterSetName = 'Name')]
     param([Parameter(Mandatory, ParameterSetName = 'Name', Position = 0, ValueFromPipeline)] [Alias('VMName')]
         [string[]] $Name,
@@ -104,8 +104,7 @@ function Remove-VM {
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
-            # Only behind the gateway can a script delete a disk as a file. Elsewhere, the disks go with their last VM.
-            Remove-VirtualMachine $machine @{ disks = -not $env:FAILSIM_DRIVE }
+            Remove-VirtualMachine $machine
             if ($Passthru) { $machine }
         }
     }
