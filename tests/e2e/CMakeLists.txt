@@ -17,6 +17,7 @@ add_executable(e2e_test
   fixture_test.cc
   forecast_witness_test.cc
   found_in_use_test.cc
+  full_disk_test.cc
   host_clock_test.cc
   import_test.cc
   incident_test.cc
@@ -47,6 +48,7 @@ add_executable(e2e_test
   run_test.cc
   running_cluster.cc
   scenario_test.cc
+  second_client_test.cc
   session_test.cc
   run_clock_test.cc
   snapshot_test.cc

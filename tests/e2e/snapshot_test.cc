@@ -238,24 +238,5 @@ TEST_F(Snapshot, ACopyThatFailsChangesNothingAndLeavesNoFiles) {
   EXPECT_FALSE(cli::fs::exists(directory_ / "snapshots/.draft-killed"));
 }
 
-TEST_F(Snapshot, IsRefusedOnAFullDiskWhileTheClusterKeepsRunning) {
-  if (run_program({"/usr/bin/env", "unshare", "-rm", "true"}).exit != 0)
-    GTEST_SKIP() << "User namespaces cannot be created here.";
-  const char* const script = R"sh(
-    mkdir disk && mount -t tmpfs -o size=32m tmpfs disk || exit
-    f() { "$0" --dir disk/cluster "$@"; }
-    trap 'f down --purge' EXIT
-    f up --detach -n 1 && f snapshot save start && f vm create newer --modelled || exit
-    head -c $((($(df -k --output=avail disk | tail -1) - 300) * 1024)) /dev/zero >disk/other
-    ! f snapshot save second && ! f reset --to start && f vm show newer || exit
-    rm disk/other
-    f reset --to start && ! f vm show newer)sh";
-  const Outcome outcome = run_program(
-      {"/usr/bin/env", "-C", base_, "unshare", "-rm", "bash", "-c", script, FAILSIM_PROGRAM});
-  EXPECT_EQ(outcome.exit, 0) << outcome.out << outcome.err;
-  for (const char* refusal : {"not saved, because that needs", "not restored, because that needs"})
-    EXPECT_NE(outcome.err.find(refusal), std::string::npos) << outcome.err;
-}
-
 }  // namespace
 }  // namespace failsim::test

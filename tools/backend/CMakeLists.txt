@@ -23,6 +23,7 @@ add_library(launcher STATIC
   shutdown.cc
   snapshot_files.cc
   snapshot_manifest.cc
+  state_files.cc
   supervisor.cc
   tie.cc
   watchdog.cc

@@ -38,9 +38,11 @@ class BackendHost {
   virtual bool is_resetting() const = 0;
   // Runs the handlers of io() that are ready. Returns true if there was one, or if a command waits.
   virtual bool poll_input() = 0;
-  // Tells clients that Backend::running() has changed.
+  // Tells clients that Backend::running() has changed. Once the cluster has been ready, this never
+  // throws: a write that fails is repeated.
   virtual void publish() = 0;
-  // Stops a cluster that cannot become ready.
+  // Reports that the cluster cannot become ready. That stops a cluster at its first start. After a
+  // reset to a snapshot, only the reset fails, and the rest of the cluster keeps running.
   virtual void give_up(Failure failure) = 0;
   // Writes a line to the supervisor's log.
   virtual void say(const std::string& text) const = 0;
@@ -67,11 +69,9 @@ class Backend {
 
   // Performs a command whose name begins with "fault".
   virtual json::object fault_command(const std::string& name, const json::object& command) = 0;
-  // Performs a command that only this backend has, or returns nothing if it does not know it.
-  virtual std::optional<json::object> own_command(const std::string& /*name*/,
-                                                  const json::object& /*command*/) {
-    return std::nullopt;
-  }
+  // Performs "signal", or a command that only this backend has. Returns nothing for any other.
+  virtual std::optional<json::object> own_command(const std::string& name,
+                                                  const json::object& command) = 0;
   // Saves all databases and the shared volume as of one instant. A reset then makes a new backend.
   virtual void save_snapshot(const std::string& name) = 0;
 

@@ -31,6 +31,10 @@ json::object machine_command(const control::MachineOrder& order) {
   return command;
 }
 
+bool is_machine_command(const std::string& verb) {
+  return std::ranges::count(kMachineVerbs, verb) != 0;
+}
+
 void perform_machine_command(const BackendHost& host, Backend& backend, const std::string& verb,
                              const json::object& command) {
   using Kind = control::MachineOrder::Kind;

@@ -9,6 +9,7 @@ namespace failsim::cli {
 
 // Returns the order in the form of the supervisor's protocol (tools/backend/client/control.h).
 json::object machine_command(const control::MachineOrder& order);
+bool is_machine_command(const std::string& verb);
 // Performs such a command. Throws a Failure for any other.
 void perform_machine_command(const BackendHost& host, Backend& backend, const std::string& verb,
                              const json::object& command);

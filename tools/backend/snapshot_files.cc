@@ -190,6 +190,11 @@ OperationLock lock_snapshots(const ClusterDirectory& directory) {
   return lock;
 }
 
+Error snapshot_refused_for_fault() {
+  return {Code::kInvalidState, "A fault is active, and a snapshot cannot contain faults.",
+          "Heal it first: failsim fault heal --all"};
+}
+
 fs::path snapshot_draft(const ClusterDirectory& directory, const std::string& name) {
   return snapshots_folder(directory) / (kDraftPrefix + name);
 }

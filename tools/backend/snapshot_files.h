@@ -21,6 +21,8 @@ fs::path snapshots_folder(const ClusterDirectory& directory);
 // that was being replaced.
 [[nodiscard]] OperationLock lock_snapshots(const ClusterDirectory& directory);
 
+Error snapshot_refused_for_fault();
+
 fs::path snapshot_draft(const ClusterDirectory& directory, const std::string& name);
 
 // Saving takes two steps, so that the cluster is frozen only for the first. No process may write

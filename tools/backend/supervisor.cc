@@ -26,8 +26,10 @@
 #include "tools/backend/owned_files.h"
 #include "tools/backend/readiness_watch.h"
 #include "tools/backend/ready_file.h"
+#include "tools/backend/restart_backoff.h"
 #include "tools/backend/shutdown.h"
 #include "tools/backend/snapshot_files.h"
+#include "tools/backend/state_files.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -47,17 +49,23 @@ sigset_t caught_signals() {
   return caught;
 }
 
+// Returns true if the command ends, starts or impairs a process.
+bool disturbs_cluster(const std::string& verb) {
+  return is_machine_command(verb) || verb == "signal" || verb == "fault" || verb == "fault-id" ||
+         verb == "fault-aim";
+}
+
 class Supervisor final : public BackendHost {
  public:
-  explicit Supervisor(SupervisorOptions options);
+  Supervisor(SupervisorOptions options, int listener);
   ~Supervisor() override;
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
 
   int run();
-  // Call it after run(). If the cluster was stopped for a reset, this restores the files and
-  // returns the options with which the cluster starts again.
-  std::optional<SupervisorOptions> finish_reset() const;
+  // Call it after run(). If the cluster was stopped for a reset, this returns the options with
+  // which the next supervisor restores the files and starts the cluster again.
+  std::optional<SupervisorOptions> options_after_reset() const;
 
  private:
   const SupervisorOptions& options() const override { return options_; }
@@ -70,6 +78,8 @@ class Supervisor final : public BackendHost {
 
   void open();
   void register_cluster();
+  void start();
+  void restore_files();
   void start_all();
 
   void turn();
@@ -77,8 +87,10 @@ class Supervisor final : public BackendHost {
   void take_signals();
   void take_readiness();
   void announce_if_ready();
+  void announce();
   void take_command();
   json::object obey(const json::object& command);
+  bool is_restoring() const;
   json::object obey_about_faults(const std::string& verb, const json::object& command);
   json::object obey_about_snapshot(const std::string& verb, const json::object& command);
   void reap();
@@ -86,11 +98,16 @@ class Supervisor final : public BackendHost {
   void look_after_gateway();
 
   void give_up(Failure failure) override;
+  void note_restore_failure(Failure failure);
+  void stop_after(Failure failure);
   void stop(int signal);
 
-  json::object endpoints(const RunningProcesses& running) const;
+  json::object endpoints() const;
   void publish() override;
-  void publish_ready_file(json::object content) const;
+  RunningProcesses running() const;
+  bool has_endpoints() const { return ready_ && !shutdown_.has_begun(); }
+  void write_endpoints() const;
+  void publish_ready_file() const;
   void close_down();
   void say(const std::string& text) const override;
   void note(const incident::ActionNote& note) const override {
@@ -102,8 +119,12 @@ class Supervisor final : public BackendHost {
 
   SupervisorOptions options_;
   int signals_ = -1;
-  int listener_ = -1;
+  const int listener_;
   Children children_;
+  StateFiles state_files_;
+  bool is_launching_;  // The cluster has never been ready.
+  bool are_files_restored_ = false;
+  std::optional<Failure> restore_failure_;
   ReadinessWatch readiness_;
   bool are_nodes_ready_ = false;
   bool ready_ = false;  // the gateway, too
@@ -120,26 +141,30 @@ class Supervisor final : public BackendHost {
   };
   std::vector<Watched> watched_;
   steady_clock::time_point backend_due_;
-  std::unique_ptr<Backend> backend_;  // null if it could not be made
+  std::unique_ptr<Backend> backend_;  // null until it could be made
 };
 
-Supervisor::Supervisor(SupervisorOptions options)
+Supervisor::Supervisor(SupervisorOptions options, int listener)
     : options_(std::move(options)),
+      listener_(listener),
       children_(options_.directory, options_.description, options_.faults, options_.outside),
+      state_files_(options_.directory.path(),
+                   {[this] { options_.directory.write_processes(running()); },
+                    [this] { register_cluster(); }, [this] { write_endpoints(); },
+                    [this] { publish_ready_file(); }}),
+      is_launching_(!options_.snapshot),
       shutdown_(children_, kEndLimit) {}
 
 Supervisor::~Supervisor() {
-  for (const int descriptor : {signals_, listener_}) {
-    if (descriptor >= 0) ::close(descriptor);
-  }
+  if (signals_ >= 0) ::close(signals_);
 }
 
 int Supervisor::run() {
   try {
     open();
-    start_all();
+    start();
   } catch (const Failure& failure) {
-    give_up(failure);
+    stop_after(failure);
   }
   while (!shutdown_.is_over()) {
     try {
@@ -147,6 +172,7 @@ int Supervisor::run() {
     } catch (const Failure& failure) {
       // A full disk, say, is no reason to take a running cluster down.
       say(failure.error.message);
+      state_files_.mark_stale();
     }
   }
   close_down();
@@ -154,10 +180,9 @@ int Supervisor::run() {
   return interrupted_ ? kExitInterrupted : 0;
 }
 
-std::optional<SupervisorOptions> Supervisor::finish_reset() const {
+std::optional<SupervisorOptions> Supervisor::options_after_reset() const {
   if (!reset_) return std::nullopt;
   SupervisorOptions next = options_;
-  next.description = restore_staged_files(options_.directory, text_in(*reset_, "name"));
   next.without.clear();
   for (const json::value& node : array_in(*reset_, "without")) next.without.push_back(plain(node));
   if (gateway_) next.winrm = gateway_->endpoint();
@@ -172,23 +197,50 @@ void Supervisor::open() {
   if (signals_ < 0) fail_errno("Starting the supervisor failed", "Try again.");
   remove_file(options_.directory.endpoints_file());
   remove_file(options_.directory.winrm_file());
-  remove_file(options_.directory.strict_file());
-  if (options_.strict) replace_file(options_.directory.strict_file(), "");
-  listener_ = listen_for_commands(options_.directory.path());
+  if (!options_.strict) remove_file(options_.directory.strict_file());
+  if (options_.strict && is_launching_) replace_file(options_.directory.strict_file(), "");
   for (const int descriptor : {signals_, listener_, readiness_.descriptor()}) {
     watched_.push_back({{io_, ::dup(descriptor)}});
   }
   publish();
-  register_cluster();
-  backend_ = options_.make_backend(*this);
+}
+
+// If the disk has filled up since a reset began, turn() calls this again until space returns.
+void Supervisor::start() {
+  try {
+    if (options_.snapshot && !are_files_restored_) restore_files();
+    backend_ = options_.make_backend(*this);
+    restore_failure_.reset();
+    start_all();
+  } catch (Failure& failure) {
+    if (is_launching_ || backend_ != nullptr || failure.error.code != Code::kWriteFault)
+      return stop_after(failure);
+    failure.error.next += " The supervisor repeats the reset until it succeeds.";
+    note_restore_failure(failure);
+    backend_due_ = steady_clock::now() + RestartBackoff::kPause;
+  }
+}
+
+void Supervisor::restore_files() {
+  const ClusterDirectory& directory = options_.directory;
+  const std::string& name = *options_.snapshot;
+  if (interrupted_restore(directory)) {
+    options_.description = repeat_restore(directory, name);
+  } else {
+    // An attempt that fails removes the staged files.
+    if (!fs::exists(staged_restore(directory))) stage_snapshot_files(directory, name);
+    options_.description = restore_staged_files(directory, name);
+  }
+  are_files_restored_ = true;
 }
 
 // For `failsim ps`; again when the number of its nodes has changed.
 void Supervisor::register_cluster() {
   const auto nodes = static_cast<std::uint32_t>(options_.directory.nodes().size());
-  if (std::exchange(registered_nodes_, nodes) == nodes) return;
+  if (registered_nodes_ == nodes) return;
   Registry(state_directory())
       .note({options_.description.name, options_.directory.path(), nodes, *mark_of(::getpid())});
+  registered_nodes_ = nodes;
 }
 
 void Supervisor::start_all() {
@@ -214,8 +266,10 @@ void Supervisor::turn() {
   } else if (gateway_) {
     due = std::min(due, gateway_->next_look().value_or(due));
   }
-  wait_until(due);
-  backend_due_ = steady_clock::now() + kStopPause;  // in case that the following throws
+  wait_until(std::min(due, state_files_.retry_due().value_or(due)));
+  const auto now = steady_clock::now();
+  if (backend_ != nullptr) backend_due_ = now + kStopPause;  // in case that the following throws
+  if (state_files_.retry_due().value_or(steady_clock::time_point::max()) <= now) publish();
   pollfd waiting[] = {
       {signals_, POLLIN, 0}, {listener_, POLLIN, 0}, {readiness_.descriptor(), POLLIN, 0}};
   if (::poll(waiting, 3, 0) < 0) return;  // EINTR
@@ -225,7 +279,11 @@ void Supervisor::turn() {
   if (waiting[2].revents != 0) take_readiness();
   look_after_gateway();
   shutdown_.advance();
-  backend_due_ = backend_->advance();
+  if (backend_ != nullptr) {
+    backend_due_ = backend_->advance();
+  } else if (!shutdown_.has_begun() && backend_due_ <= now) {
+    start();
+  }
 }
 
 // Returns earlier if a descriptor is readable, or if the backend has handled input or a timer.
@@ -264,26 +322,27 @@ void Supervisor::take_signals() {
 }
 
 void Supervisor::take_readiness() {
-  if (!readiness_.take_end() || shutdown_.has_begun()) return;
+  if (!readiness_.take_end() || ready_ || shutdown_.has_begun()) return;
   if (readiness_.missing()) return give_up({*readiness_.missing(), kExitTimeout});
   are_nodes_ready_ = true;
   announce_if_ready();
 }
 
 void Supervisor::announce_if_ready() {
-  if (!are_nodes_ready_ || (gateway_ && !gateway_->access())) return;
+  if (are_nodes_ready_ && (!gateway_ || gateway_->access())) announce();
+}
+
+void Supervisor::announce() {
   ready_ = true;
   try {
     release_reserved_instances(options_.directory);
     publish();
   } catch (const Failure& failure) {
-    return give_up(failure);  // whoever waits for its files would wait for ever
+    return stop_after(failure);  // whoever waits for its files would wait for ever
   }
+  is_launching_ = false;
   say("the cluster is ready");
-  if (options_.on_ready) {
-    const std::optional<RunningProcesses> running = options_.directory.processes();
-    options_.on_ready(endpoints(running.value_or(RunningProcesses{})));
-  }
+  if (options_.on_ready) options_.on_ready(endpoints());
 }
 
 void Supervisor::take_command() {
@@ -296,6 +355,9 @@ void Supervisor::take_command() {
     answer = obey(command.value_or(json::object{}));
   } catch (const Failure& failure) {
     answer = {{"error", to_json(failure.error)}};
+  } catch (const std::exception& error) {  // One client's command must not end the cluster.
+    answer = {{"error", to_json(unexpected(error.what()).error)}};
+    state_files_.mark_stale();
   }
   answer_command(connection, answer);
 }
@@ -306,6 +368,14 @@ json::object Supervisor::obey(const json::object& command) {
     reset_.reset();
     stop(SIGTERM);
     return {};
+  }
+  if (verb == "snapshot-outcome") {
+    if (restore_failure_) fail(restore_failure_->error);
+    return {};
+  }
+  if (backend_ == nullptr || (is_restoring() && disturbs_cluster(verb))) {
+    fail(Code::kNotReady, "The cluster is being reset to a snapshot.",
+         "Try again when the reset has finished.");
   }
   if (auto answer = backend_->own_command(verb, command)) {
     return *answer;
@@ -321,11 +391,18 @@ json::object Supervisor::obey(const json::object& command) {
   return {};
 }
 
+bool Supervisor::is_restoring() const {
+  return shutdown_.has_begun() ? is_resetting() : options_.snapshot && !ready_;
+}
+
 json::object Supervisor::obey_about_snapshot(const std::string& verb, const json::object& command) {
   if (!ready_ || shutdown_.has_begun()) {
     fail(Code::kInvalidState, "The cluster is starting or stopping.", "Try again in a moment.");
   }
   if (verb == "snapshot-save") {
+    // Another client may have injected a fault since this one has checked.
+    if (options_.faults && !array_in(backend_->fault_command("fault-list", {}), "faults").empty())
+      fail(snapshot_refused_for_fault());
     backend_->save_snapshot(text_in(command, "name"));
     return {};
   }
@@ -333,6 +410,7 @@ json::object Supervisor::obey_about_snapshot(const std::string& verb, const json
   remove_file(options_.directory.endpoints_file());  // The client waits for the next one.
   remove_ready_file(options_.ready_file, options_.directory);
   reset_ = command;
+  restore_failure_.reset();
   say("resetting to the snapshot " + text_in(command, "name"));
   stop(SIGKILL);
   return {};
@@ -379,8 +457,21 @@ void Supervisor::look_after_gateway() {
   }
 }
 
-// The cluster does not come up.
 void Supervisor::give_up(Failure failure) {
+  if (is_launching_) return stop_after(std::move(failure));
+  note_restore_failure(std::move(failure));
+  readiness_.request_stop();
+  announce();  // From now on, clients can repair the cluster.
+}
+
+void Supervisor::note_restore_failure(Failure failure) {
+  failure.error.message = "The reset to the snapshot " + options_.snapshot.value() +
+                          " is incomplete: " + failure.error.message;
+  if (!restore_failure_) say(failure.error.message);
+  restore_failure_ = std::move(failure);
+}
+
+void Supervisor::stop_after(Failure failure) {
   failure_ = std::move(failure);
   stop(SIGKILL);
 }
@@ -392,8 +483,8 @@ void Supervisor::stop(int signal) {
   shutdown_.ask(signal);
 }
 
-json::object Supervisor::endpoints(const RunningProcesses& running) const {
-  json::object found = endpoints_of(options_.directory, options_.description, running);
+json::object Supervisor::endpoints() const {
+  json::object found = endpoints_of(options_.directory, options_.description, running());
   if (gateway_ && gateway_->access()) {
     found["winrm"] = json::object{{"endpoint", text_in(*gateway_->access(), "endpoint")},
                                   {"user", text_in(*gateway_->access(), "user")},
@@ -411,18 +502,27 @@ json::object Supervisor::endpoints(const RunningProcesses& running) const {
 
 // What others may know of us: who runs, and where the cluster answers.
 void Supervisor::publish() {
-  RunningProcesses running{*mark_of(::getpid()), {}};
-  if (backend_ != nullptr) running = {running.supervisor, backend_->running(), backend_->computers()};
-  options_.directory.write_processes(running);
-  if (!ready_ || shutdown_.has_begun()) return;
-  register_cluster();
-  json::object found = endpoints(running);
-  replace_file(options_.directory.endpoints_file(), json::serialize(found) + "\n");
-  if (!options_.ready_file.empty()) publish_ready_file(std::move(found));
+  const bool was_stale = state_files_.retry_due().has_value();
+  const std::optional<Failure> failure = state_files_.write();
+  if (failure && is_launching_) fail(failure->error);
+  if (failure && !was_stale) say(failure->error.message);
+}
+
+RunningProcesses Supervisor::running() const {
+  const ProcessMark self = mark_of(::getpid()).value();
+  if (backend_ == nullptr) return {self, {}};
+  return {self, backend_->running(), backend_->computers()};
+}
+
+void Supervisor::write_endpoints() const {
+  if (!has_endpoints()) return;
+  replace_file(options_.directory.endpoints_file(), json::serialize(endpoints()) + "\n");
 }
 
 // With the secrets, which endpoints.json only points to.
-void Supervisor::publish_ready_file(json::object content) const {
+void Supervisor::publish_ready_file() const {
+  if (!has_endpoints() || options_.ready_file.empty()) return;
+  json::object content = endpoints();
   if (gateway_ && gateway_->access()) content["winrm"] = *gateway_->access();
   try {
     write_ready_file(options_.ready_file, options_.directory, std::move(content));
@@ -455,6 +555,7 @@ void Supervisor::say(const std::string& text) const {
   ::gmtime_r(&now, &utc);
   char stamp[32];
   std::strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%SZ", &utc);
+  std::cerr.clear();  // A full disk may have failed an earlier line.
   std::cerr << stamp << " supervisor: " << options_.directory.names().in_message(text) << "\n"
             << std::flush;
 }
@@ -468,10 +569,12 @@ int supervise(SupervisorOptions options) {
   ::sigprocmask(SIG_BLOCK, &caught, nullptr);
   ::signal(SIGPIPE, SIG_IGN);
   const ControlEndpoint control(options);
+  // The socket outlives a reset, so a command waits while the files are replaced.
+  const FileDescriptor listener(listen_for_commands(options.directory.path()));
   while (true) {
-    Supervisor supervisor(std::move(options));
+    Supervisor supervisor(std::move(options), listener.get());
     const int status = supervisor.run();
-    std::optional<SupervisorOptions> next = supervisor.finish_reset();
+    std::optional<SupervisorOptions> next = supervisor.options_after_reset();
     if (!next) return status;
     options = std::move(*next);
     control.note_reset();

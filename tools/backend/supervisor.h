@@ -32,7 +32,7 @@ struct SupervisorOptions {
   bool intercepts = false;                               // likewise
   MakeBackend make_backend = nullptr;                    // likewise
   ServeWait serve_wait = nullptr;                        // likewise
-  std::optional<std::string> snapshot = std::nullopt;    // from which the files were just restored
+  std::optional<std::string> snapshot = std::nullopt;    // to restore before the start
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.

@@ -52,13 +52,8 @@ bool is_ending(const NodeProcess& process) {
   return !process.is_simulated && is_ending(process.mark);
 }
 
+// The supervisor sends the signal, so that none arrives while it saves or restores a snapshot.
 bool send_signal(const NodeProcess& process, int signal) {
-  if (!process.is_simulated) {
-    const NodeId node = ClusterNames().find_node(process.child_name);
-    if (node != kNoNode && is_alive(process.mark))
-      note_action(ClusterDirectory(process.directory), incident::signal_note(signal, node));
-    return send_signal(process.mark, signal);
-  }
   const json::object command = {{"command", "signal"},
                                 {"node", process.child_name},
                                 {"instance", process.instance},

@@ -124,8 +124,7 @@ void require_no_faults(Client& client) {
     if (failure.error.code == Code::kInvalidState) return;  // It was started with --no-faults.
     throw;
   }
-  fail(Code::kInvalidState, "A fault is active, and a snapshot cannot contain faults.",
-       "Heal it first: failsim fault heal --all");
+  fail(snapshot_refused_for_fault());
 }
 
 fs::path existing_snapshot(const ClusterDirectory& directory, const std::string& name) {
@@ -133,6 +132,29 @@ fs::path existing_snapshot(const ClusterDirectory& directory, const std::string&
   if (is_snapshot(snapshot)) return snapshot;
   fail(Code::kNotFound, "There is no snapshot named \"" + shortened(name) + "\".",
        "List the snapshots: failsim snapshot list");
+}
+
+// The supervisor is asked now and then, because it keeps running after a reset that has failed.
+void wait_for_restart(const ClusterDirectory& directory, const ProcessMark& supervisor,
+                      const std::string& name) {
+  bool is_ready = false;
+  poll_until_true(kCopyLimit, [&] {
+    is_ready = poll_until_true(std::chrono::seconds(1), [&] {
+      return fs::exists(directory.endpoints_file()) || !is_alive(supervisor);
+    });
+    try {
+      command_supervisor(directory, {{"command", "snapshot-outcome"}}, kCopyLimit);
+    } catch (const Failure& failure) {
+      if (failure.error.code != Code::kConnectionRefused) throw;
+      is_ready = false;
+      return true;
+    }
+    return is_ready;
+  });
+  if (is_ready) return;
+  fail(Code::kNodeNotAvailable, "The cluster did not start from the snapshot " + name + ".",
+       "The cause is in " + directory.supervisor_log().string() +
+           ", or in the output of `failsim up`.");
 }
 
 json::object snapshot_row(const std::string& name, const json::object& manifest) {
@@ -188,13 +210,7 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
       directory,
       {{"command", "snapshot-reset"}, {"name", name}, {"without", array_in(manifest, "stopped")}},
       kCopyLimit);
-  const auto is_ready = [&directory] { return fs::exists(directory.endpoints_file()); };
-  poll_until_true(kCopyLimit, [&] { return is_ready() || !is_alive(supervisor); });
-  if (!is_ready()) {
-    fail(Code::kNodeNotAvailable, "The cluster did not start from the snapshot " + name + ".",
-         "The cause is in " + directory.supervisor_log().string() +
-             ", or in the output of `failsim up`.");
-  }
+  wait_for_restart(directory, supervisor, name);
   // In lockstep, a run repeats only if the same nodes get the same requests before it.
   client.prefer(directory.nodes().front());
   require_rest(client, "The reset has not finished");

@@ -133,7 +133,13 @@ bool SupervisedCluster::has_exited(NodeId member) const {
   return status.is_on() && !status.service;
 }
 
+// On a full disk, the node could not log the cause, and its last line is an older one.
 std::string SupervisedCluster::last_log_line(NodeId member) const {
+  constexpr std::uintmax_t kNearlyFullBytes = kMebibyte / 4;
+  std::error_code unknown;
+  const fs::space_info space = fs::space(directory_.node(member), unknown);
+  if (!unknown && space.capacity != 0 && space.available < kNearlyFullBytes)
+    return "There is no space left on the disk of " + directory_.path().string() + ".";
   return last_line(directory_.node_log(member));
 }
 

@@ -53,15 +53,17 @@ Backend::Clock::time_point ProcessComputers::advance() {
 
 void ProcessComputers::send_orders(NodeId node) {
   Process& process = process_of(node);
-  if (const auto error =
-          node::write_service_orders(host_.options().directory.node(node), process.orders))
-    fail(*error);
+  const std::optional<Error> error =
+      node::write_service_orders(host_.options().directory.node(node), process.orders);
+  if (!std::exchange(process.has_unsent_orders, error.has_value()) && error)
+    host_.say(error->message);
   process.is_awaited = true;
   ::kill(newest_.at(node), node::kOrdersSignal);
 }
 
 void ProcessComputers::take_report(NodeId node) {
   Process& process = process_of(node);
+  if (process.has_unsent_orders) return send_orders(node);
   const node::ServiceOrders& orders = process.orders;
   const auto report = node::read_service_report(host_.options().directory.node(node));
   if (!report || report->instance != orders.instance ||

@@ -48,6 +48,7 @@ class ProcessComputers final : private node::PoweredMachines {
     bool is_prepared = false;
     bool reports_end = true;
     bool is_awaited = false;  // The node has not reported yet that it has obeyed.
+    bool has_unsent_orders = false;  // Writing them has failed, and is repeated.
   };
 
   // ---- PoweredMachines ----

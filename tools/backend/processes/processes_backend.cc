@@ -38,6 +38,11 @@ class ProcessesBackend final : public Backend {
   std::vector<RunningChild> running() const override { return children_.running().children; }
   void child_ended(const Child& ended, int status) override;
   json::object fault_command(const std::string& name, const json::object& command) override;
+  std::optional<json::object> own_command(const std::string& name,
+                                          const json::object& command) override {
+    if (name != "signal") return std::nullopt;
+    return json::object{{"sent", signal(command)}};
+  }
   void save_snapshot(const std::string& name) override {
     children_.while_frozen([&] { copy_to_snapshot_draft(options_.directory, name); });
   }
@@ -45,6 +50,8 @@ class ProcessesBackend final : public Backend {
   void stop() override;
 
  private:
+  bool signal(const json::object& command) const;
+  void report_failed_start(const Child& child, int status);
   void open_network();
   void open_faults();
   void note_fault(const json::object& note) const;
@@ -185,6 +192,19 @@ void ProcessesBackend::start_process(NodeId node, Start how) {
   host_.say(start_sentence(child));
 }
 
+bool ProcessesBackend::signal(const json::object& command) const {
+  const int number = command.at("signal").to_number<int>();
+  for (const RunningChild& child : running()) {
+    if (child.name != text_in(command, "node") ||
+        child.instance != number_in(command, "instance") || !is_alive(child.process))
+      continue;
+    const NodeId node = ClusterNames().find_node(child.name);
+    if (node != kNoNode) host_.note(incident::signal_note(number, node));
+    return send_signal(child.process, number);
+  }
+  return false;
+}
+
 void ProcessesBackend::service_ended(const ProcessComputers::ServiceEnd& end) {
   host_.say("the Cluster service of " + node_name(end.node) + " has ended");
   if (end.is_reported) evidence_.report(end.node, end.instance, end.is_orderly, true);
@@ -205,22 +225,28 @@ void ProcessesBackend::child_ended(const Child& ended, int status) {
   if (child.node != 0 && exit_status == node::kExitRejoins)
     return start(child.node, Start::kAsUsual);
   const bool is_missed = !is_witness(child.node) && !options_.directory.is_evicted(child.node);
-  if (!host_.is_ready() && is_missed) {
-    const std::string name = options_.description.names.canonical(child.name);
-    const std::string last = last_line(child.log);
-    host_.give_up(
-        {{Code::kNodeNotAvailable,
-          name + " " + describe_end(status) + " while the cluster started" +
-              (last.empty() ? "." : ": " + last),
-          "Its log is " + child.log.string() + "." +
-              (child.node == 0 ? ""
-                               : " To start the other nodes, run: failsim up --without " + name)},
-         kExitFailed});
-  } else if (child.node == 0) {
+  if (!host_.is_ready() && is_missed) report_failed_start(child, status);
+  if (host_.is_stopping()) return;
+  if (child.node == 0) {
     if (volume_revival_.ended(child.started, Clock::now())) host_.say(crash_loop_sentence(child));
   } else if (!is_silent) {
     evidence_.report(child.node, child.instance, exit_status == 0);
   }
+}
+
+void ProcessesBackend::report_failed_start(const Child& child, int status) {
+  const std::string name = options_.description.names.canonical(child.name);
+  const std::string last = last_line(child.log);
+  std::string next = "Its log is " + child.log.string() + ".";
+  if (child.node != 0) {
+    next += options_.snapshot ? " Start it with: failsim node start " + name
+                              : " To start the other nodes, run: failsim up --without " + name;
+  }
+  host_.give_up({{Code::kNodeNotAvailable,
+                  name + " " + describe_end(status) + " while the cluster started" +
+                      (last.empty() ? "." : ": " + last),
+                  next},
+                 kExitFailed});
 }
 
 void ProcessesBackend::restart_volume_when_due() {
@@ -230,6 +256,7 @@ void ProcessesBackend::restart_volume_when_due() {
 }
 
 void ProcessesBackend::follow_logs() {
+  if (!logs_.empty()) std::cout.clear();  // A full disk may have failed an earlier write.
   for (auto& [node, log] : logs_) {
     for (const std::string& line : log.new_lines()) {
       std::cout << options_.directory.names().node(node) << " | " << line << "\n";

@@ -24,7 +24,13 @@ bool open_in_browser(const std::string& link, const fs::path& directory) {
   if (chosen == nullptr && !has_screen) return false;
   const std::string program = chosen != nullptr ? chosen : "xdg-open";
   const std::string file = directory / kLinkFile;
-  replace_file(file, R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">");
+  try {
+    replace_file(file,
+                 R"(<!doctype html><meta http-equiv="refresh" content="0;url=)" + link + "\">");
+  } catch (const Failure& failure) {  // The link works without the file.
+    std::cerr << "Warning: " << failure.error.message << "\n";
+    return false;
+  }
   return start_program({program, file}, {.errors = STDERR_FILENO, .has_own_session = true}).ok();
 }
 
