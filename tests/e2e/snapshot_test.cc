@@ -225,7 +225,7 @@ TEST_F(Snapshot, ACopyThatFailsChangesNothingAndLeavesNoFiles) {
   up("-n 1");
   object("snapshot save start");
   object("vm create newer --modelled");
-  for (const char* pipe : {"node-1/pipe", "snapshots/start/node-1/pipe"})
+  for (const char* pipe : {"node-1/db/pipe", "snapshots/start/node-1/db/pipe"})
     ASSERT_EQ(::mkfifo((directory_ / pipe).c_str(), 0600), 0);
   expect_refused("snapshot save start", 1, Code::kWriteFault);
   EXPECT_FALSE(cli::fs::exists(directory_ / "snapshots/.draft-start"));

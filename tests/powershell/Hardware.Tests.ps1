@@ -97,6 +97,7 @@ Describe 'Hardware' {
         (Get-VHD $data.Path, D:\vms\boot.vhd).Size | Should -Be 5GB, 1GB
         $null = foreach ($path in $data.Path, 'D:\vms\boot.vhd') { Invoke-Failsim disk delete $path }
         (& $free) - $before | Should -Be (10GB - 4MB) -Because 'the VM new has swapped its own disk for an empty one'
+        $null = Invoke-Failsim disk delete $child.Path --force
     }
 
     It 'goes back to a checkpoint' {

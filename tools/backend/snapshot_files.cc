@@ -11,6 +11,7 @@
 #include "storage/observations.h"
 #include "storage/posix_file.h"
 #include "storage/recording.h"
+#include "tools/backend/owned_files.h"
 #include "tools/backend/snapshot_manifest.h"
 #include "tools/base/draft.h"
 #include "tools/base/errors.h"
@@ -44,11 +45,12 @@ std::vector<std::string> state_folders() {
   return names;
 }
 
-// Returns the entries of such a folder, except logs, recordings and locks.
+// Returns the entries of such a folder, except logs, recordings, locks and the user's files.
 std::vector<fs::path> state_in(const fs::path& folder) {
   std::vector<fs::path> paths;
   if (!fs::exists(folder)) return paths;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    if (!is_member_file(entry.path())) continue;
     const std::string name = entry.path().filename().string();
     const bool is_history = name.starts_with("node.log") || name.starts_with("volume.log") ||
                             name.ends_with(kRecordingExtension) ||
@@ -281,7 +283,8 @@ ClusterDescription restore_staged_files(const ClusterDirectory& directory,
     replace_file(restore_marker(directory), name);
     if (is_durable) sync_folder(snapshots_folder(directory));
     for (const std::string& folder : state_folders()) {
-      if (!fs::exists(snapshot.path() / folder)) fs::remove_all(directory.path() / folder);
+      if (!fs::exists(snapshot.path() / folder))
+        remove_owned_folder(directory, directory.path() / folder);
     }
     remove_state(directory.path());
     move_state(staged_restore(directory), directory.path());
