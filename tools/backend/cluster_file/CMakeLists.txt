@@ -15,6 +15,7 @@ add_library(cluster_file STATIC
   file_writer.cc
   group_reader.cc
   hardware_reader.cc
+  hardware_yaml.cc
   import.cc
   keys.cc
   names.cc

@@ -15,6 +15,7 @@
 #include "cluster/state/volumes.h"
 #include "cluster/state/witness.h"
 #include "tools/backend/cluster_file/cluster_file.h"
+#include "tools/backend/cluster_file/hardware_yaml.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/yaml_text.h"
 
@@ -256,11 +257,14 @@ Fields FileWriter::resources(const pb::Vm& row) const {
 
 void FileWriter::add_properties(ObjectKind kind, const std::string& object, Fields& fields) const {
   for (const PropertySpec& spec : properties_of(kind)) {
-    const bool is_hardware = spec.name == kHardwareJson || spec.name == kCheckpointsJson;
     if (spec.access == Access::kReadOnly) continue;
-    if (!is_hardware && !state_.is_set(kind, object, spec.name)) continue;
+    if (!is_hardware(spec) && !state_.is_set(kind, object, spec.name)) continue;
     const Value value = state_.property(kind, object, spec.name);
-    if (is_hardware && value.text().empty()) continue;
+    if (is_hardware(spec)) {
+      if (!value.text().empty())
+        fields.push_back(std::string(spec.name) + ": " + hardware_yaml(value.text()));
+      continue;
+    }
     if (spec.name == kDisksJson && created_disks(state_).ok()) continue;
     if (is_layout(spec) || is_its_own(spec, object, value)) continue;
     std::vector<std::string> texts = texts_of(spec, value, state_.names(), names_);

@@ -6,6 +6,7 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/disks.h"
+#include "tools/backend/cluster_file/hardware_yaml.h"
 #include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
@@ -39,9 +40,12 @@ void HardwareReader::read(const Entry& vm, Entries& fields, const std::string& v
   if (disks == nullptr && images == nullptr && !folder && !is_compatible) return;
   pb::Hardware hardware;
   hardware.set_vm(vm.key);
-  const std::string json = builder_.parsed(fields.take("hardware"), as_written).value_or("");
-  builder_.count_entries(json.size() / 4);
-  if (const auto error = read_hardware_json(json, hardware)) return builder_.refuse(vm, *error);
+  const Entry* given = fields.take("hardware");
+  const Result<std::string> json =
+      given == nullptr ? as_written("") : hardware_json_in(*given, builder_);
+  if (!json) return builder_.refuse(vm, json.error());
+  if (const auto error = read_hardware_json(json.value(), hardware))
+    return builder_.refuse(vm, *error);
   pb::VmSettings& settings = *hardware.mutable_settings();
   pb::Vm row;
   row.set_name(vm.key);

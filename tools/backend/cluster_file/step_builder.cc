@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "cluster/apply/stored_hardware.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/value_words.h"
 #include "cluster/request/words.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/networks.h"
+#include "tools/backend/cluster_file/hardware_yaml.h"
 #include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
@@ -56,11 +56,17 @@ void StepBuilder::read_properties(const Entries& fields, const std::vector<Objec
 }
 
 Result<Value> StepBuilder::value_in(const Entry& entry, const PropertySpec& spec) {
+  if (is_hardware(spec) && entry.value.IsMap()) {
+    const Result<std::string> json = hardware_json_in(entry, *this);
+    if (!json) return json.error();
+    return value_of(spec, {json.value()}, file_.names);
+  }
   Result<std::vector<std::string>> read = texts_in(entry);
   if (!read) return read.error();
   std::vector<std::string> texts = read.take();
   // An alias can also repeat a very long text.
-  if (entry.value.IsScalar() && is_long_json(texts[0])) entries_ += texts[0].size() / 4;
+  constexpr std::size_t kLongText = 16'384;
+  if (entry.value.IsScalar() && texts[0].size() > kLongText) entries_ += texts[0].size() / 4;
   if (entry.value.IsScalar()) texts[0] = with_list_separators(spec, texts[0]);
   Result<Value> value = value_of(spec, texts, file_.names);
   if (value && spec.name == "VirtualSwitch") return Value::sz(spelling_of(value.value().text()));

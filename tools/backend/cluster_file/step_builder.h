@@ -76,7 +76,8 @@ class StepBuilder {
 
   void each_in(const Entry* all, const std::function<void(const Entry&)>& read_one);
   void count_object(const Entry& entry);
-  void count_entries(std::size_t count) { entries_ += count; }
+  // Returns false once the file has expanded to too many entries.
+  bool count_entries(std::size_t count) { return (entries_ += count) <= most_entries_; }
 
  private:
   Result<Value> value_in(const Entry& entry, const PropertySpec& spec);

@@ -46,6 +46,16 @@ TEST_F(ExportAtLimits, KeepsTheHardwareOfAVm) {
               cluster_.state().hardware().at("web")->SerializeAsString());
 }
 
+TEST_F(ExportAtLimits, KeepsTextsThatLookLikeOtherValues) {
+  for (const char* notes :
+       {"42", "true", "Null", "~", "a: {b}, [c] #d", "*e", "\"f\"\\\n\t\u00e9"}) {
+    ask({"vm set", {"web"}, {{"--notes", notes}}});
+    ask({"checkpoint create", {"web"}, {}});
+  }
+  EXPECT_TRUE(imported().hardware().at("web")->SerializeAsString() ==
+              cluster_.state().hardware().at("web")->SerializeAsString());
+}
+
 TEST_F(ExportAtLimits, KeepsVolumesAndDisks) {
   for (std::size_t i = 1; i < kVolumesMax; ++i) ask({"volume add", {"v" + std::to_string(i)}, {}});
   std::string path = "C:";
