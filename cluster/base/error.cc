@@ -115,10 +115,6 @@ constexpr DeclaredError kErrors[] = {
     {Code::kVmPaused, "VM_E_VM_PAUSED", kExitFailed, 409, "The VM is paused."},
 };
 
-// A name that scenarios may still have.
-constexpr std::pair<std::string_view, Code> kFormerName = {"ERROR_CLUSTER_NODE_NOT_AVAILABLE",
-                                                           Code::kNodeNotAvailable};
-
 const DeclaredError* find(Code code) {
   const auto found = std::find_if(std::begin(kErrors), std::end(kErrors),
                                   [code](const DeclaredError& one) { return one.code == code; });
@@ -138,7 +134,6 @@ std::string code_name(Code code) {
 }
 
 std::optional<Code> code_named(std::string_view name) {
-  if (name == kFormerName.first) return kFormerName.second;
   for (const DeclaredError& error : kErrors) {
     if (error.name == name) return error.code;
   }

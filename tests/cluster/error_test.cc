@@ -22,9 +22,9 @@ TEST(Errors, OfOtherNumbersHaveThoseAsTheirNames) {
   EXPECT_EQ(http_status(static_cast<Code>(5006)), 409u);
 }
 
-TEST(Errors, AreKnownByFormerNames) {
+TEST(Errors, AreFoundByName) {
   EXPECT_EQ(code_name(Code::kNodeNotAvailable), "ERROR_NODE_NOT_AVAILABLE");
-  EXPECT_EQ(code_named("ERROR_CLUSTER_NODE_NOT_AVAILABLE"), Code::kNodeNotAvailable);
+  EXPECT_EQ(code_named("ERROR_NODE_NOT_AVAILABLE"), Code::kNodeNotAvailable);
   EXPECT_EQ(code_named("ERROR_NONSENSE"), std::nullopt);
 }
 

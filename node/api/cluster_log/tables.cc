@@ -130,7 +130,6 @@ void write_table(LogWriter& log, std::string_view title, const model::Objects& o
   }
 }
 
-// The columns Name, State and OwnerNode of resources and groups are those of earlier releases.
 void write_resources(LogWriter& log, const model::Snapshot& snapshot) {
   write_table(log, "Resources", model::kResource.list(snapshot),
               {{"ObjectId", shown("id")},
@@ -147,10 +146,7 @@ void write_resources(LogWriter& log, const model::Snapshot& snapshot) {
                {"_looksAliveInterval", setting("LooksAlivePollInterval")},
                {"_isAliveInterval", setting("IsAlivePollInterval")},
                {"_separateMonitor", setting("SeparateMonitor")},
-               {"_failureCount", failure_count},
-               {"Name", shown("name")},
-               {"State", shown("state")},
-               {"OwnerNode", shown("owner_node")}});
+               {"_failureCount", failure_count}});
 }
 
 void write_groups(LogWriter& log, const model::Snapshot& snapshot) {
@@ -178,10 +174,7 @@ void write_groups(LogWriter& log, const model::Snapshot& snapshot) {
                {"_lastFailoverTime", last_failover},
                {"_groupStartDelay", setting("GroupStartDelay")},
                {"_groupStatusInformation", setting("StatusInformation")},
-               {"_isCore", shown("is_core")},
-               {"Name", shown("name")},
-               {"State", shown("state")},
-               {"OwnerNode", shown("owner_node")}});
+               {"_isCore", shown("is_core")}});
 }
 
 void write_configuration(LogWriter& log, const model::Snapshot& snapshot) {

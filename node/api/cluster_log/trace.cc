@@ -34,7 +34,6 @@ bool concerns_quorum(const pb::EventRecord& event) {
          event.kind().starts_with("quorum");
 }
 
-// Programs that were written for earlier releases read this form.
 std::string fields_line(const pb::EventRecord& event) {
   std::string fields;
   if (const boost::json::value reason = render::state_change_reason(event); !reason.is_null()) {

@@ -22,7 +22,7 @@ Context 'C16 A node with Storage Spaces Direct is drained and resumed' {
         $null = Resume-ClusterNode node-1
         Get-StorageJob | ForEach-Object { "$($_.Name) $($_.JobState) $($_.PercentComplete)" } |
             Should -Be 'Volume1-Repair Suspended 0'
-        (Get-StorageJob -DisplayName *Repair -RegistryKeyword *).Name | Should -Be Volume1-Repair
+        (Get-StorageJob -Name *Repair).Name | Should -Be Volume1-Repair
     }
     It 'is healthy again after 30 to 60 s' -Tag Behaviour {
         Invoke-Step time run 29s

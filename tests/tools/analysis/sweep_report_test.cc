@@ -287,19 +287,6 @@ TEST_F(SweepReport, MergesOnlyDifferentShardsOfOneSweep) {
   EXPECT_THROW(merged_with(finish()), Failure);
 }
 
-TEST_F(SweepReport, MergesTheShardsOfAnEarlierRelease) {
-  const json::object result = merge_results({saved("old", json::parse(R"({
-    "sweep": 1, "command": "x", "shard": 1, "shards": 1, "not_run": 2,
-    "baseline": {"requests": 1, "changes": [{"name": "a", "title": "A"}], "duration_ms": 5,
-                 "page": "/runs/1/baseline.html"},
-    "runs": [{"case": "a:refused", "when": "when", "operation": "a", "replay": "x", "exit": 0,
-              "page": "/runs/1/run-1.html", "verdict": "fail", "check": "c", "problems": ["p"]}]})"))});
-  EXPECT_EQ(exit_code_of(result), 1);
-  EXPECT_PRED2(has, summary(result), "1 run: 0 passed, 1 failed. The budget left out 2 cases.");
-  EXPECT_PRED2(has, html::matrix_page(result, "/runs/2"),
-               R"(<td><a class="mark fail" href="../1/run-1.html")");
-}
-
 void collect(json::value& value, std::vector<json::value*>& values) {
   values.push_back(&value);
   if (value.is_array()) {

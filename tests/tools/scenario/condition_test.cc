@@ -64,8 +64,6 @@ TEST(Conditions, KnowTheDocumentedNamesAndNumbersOfMigrationState) {
   EXPECT_EQ(canonical_text("migration(web).state == \"Data Transfer\""),
             "migration(web).state == DataTransfer");
   EXPECT_EQ(canonical_text("migration(web).state == 3"), "migration(web).state == Move");
-  EXPECT_EQ(canonical_text("answer.code == ERROR_CLUSTER_NODE_NOT_AVAILABLE"),
-            "answer.code == ERROR_NODE_NOT_AVAILABLE");
 }
 
 TEST(Conditions, ReadBackAsTheyAreWritten) {

@@ -93,10 +93,6 @@ TEST(Lint, LetsActionsThatAreToBeRefusedNameWhatDoesNotExist) {
   expect_fine("steps:\n  - do: vm create mail\n  - do: vm start mail\n");
 }
 
-TEST(Lint, KnowsTheFormerNameOfAnError) {
-  expect_fine("steps:\n  - do: vm start mail\n    refused: ERROR_CLUSTER_NODE_NOT_AVAILABLE\n");
-}
-
 TEST(Lint, RefusesTimesThatGoBackwards) {
   expect_problem("steps:\n  - {at: 3s, pause: 0s}\n  - {at: 2s, pause: 0s}\n",
                  "s:6:21: The step starts at 2 s, before the step above it.");

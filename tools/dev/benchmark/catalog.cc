@@ -1,7 +1,6 @@
 #include "tools/dev/benchmark/catalog.h"
 
 #include <algorithm>
-#include <map>
 
 #include "tools/base/table.h"
 
@@ -59,23 +58,6 @@ std::vector<Bench> all_benches() {
   };
 }
 
-// The closest command for each benchmark of an earlier release that no longer exists.
-const std::map<std::string, std::string> kSuccessors = {
-    {"cancel", ".ci/deep migrations"},
-    {"crowd", "tools/bench startup"},
-    {"curves", "tools/bench virtual import"},
-    {"foretold", "ctest --preset deep -R PredictedFailover"},
-    {"kills", ".ci/deep migrations endurance"},
-    {"log", "tools/bench writes"},
-    {"migrations", "ctest --preset deep -R DeepMigrationLoad"},
-    {"parallel", "ctest --preset deep -R DeepMigrationLoad"},
-    {"placement", "tools/bench whatif"},
-    {"played", "ctest --preset deep -R LargeCluster"},
-    {"rewriting", "tools/bench downtime"},
-    {"shaped", "tools/bench migration"},
-    {"suspicions", "ctest --preset deep -R FalseDetection"},
-};
-
 }  // namespace
 
 std::string list_of_benches() {
@@ -107,9 +89,6 @@ std::vector<Bench> chosen(const std::vector<std::string>& names) {
 
 std::string check_name(const std::string& name) {
   if (name == "all" || !chosen({name}).empty()) return "";
-  if (kSuccessors.contains(name)) {
-    return "The benchmark '" + name + "' was removed. Use instead: " + kSuccessors.at(name);
-  }
   return "There is no benchmark '" + name + "'.\n" + list_of_benches();
 }
 

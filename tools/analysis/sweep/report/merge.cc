@@ -15,24 +15,22 @@
 namespace failsim::cli::sweep {
 namespace {
 
-// These are the fields that a report reads, with their types. The prefix '+' marks a field that
-// earlier releases may leave out, which then gets this value or an empty array. The prefix '?'
-// marks a field that may be null or missing.
+// These are the fields that a report reads, with their types. The prefix '?' marks a field that may
+// be null.
 constexpr const char* kResultSchema = R"({
-  "sweep": 0, "command": "", "shard": 0, "shards": 0, "not_run": 0, "+backend": "processes",
-  "+ended": "complete", "+error": "", "+real_ms": 0, "+kinds": [""],
-  "+mocked": [""], "+interpreter": "",
+  "sweep": 0, "command": "", "shard": 0, "shards": 0, "not_run": 0, "backend": "", "ended": "",
+  "error": "", "real_ms": 0, "kinds": [""], "mocked": [""], "interpreter": "",
   "baseline": {
     "requests": 0, "duration_ms": 0, "page": "", "changes": [{"name": "", "title": ""}],
-    "+passed": true, "+monitor": false, "+last_lines": [""], "+missing_commands": [""],
-    "+actions": [{"name": "", "title": "", "?origin": ORIGIN}]},
-  "+warnings": [{"text": "", "?origin": ORIGIN}],
+    "passed": false, "monitor": false, "last_lines": [""], "missing_commands": [""],
+    "actions": [{"name": "", "title": "", "?origin": ORIGIN}]},
+  "warnings": [{"text": "", "?origin": ORIGIN}],
   "runs": [{
     "case": "", "when": "", "operation": "", "replay": "", "page": "", "verdict": "",
-    "problems": [""], "?check": "", "+duration_ms": 0, "?outcome": "", "+at": "change",
-    "+title": "", "+blamed": "", "+blamed_title": "", "+prompt": "", "+exact_time": false,
-    "+alarm_only_printed": false, "+not_simulated": [""], "+missing_commands": [""],
-    "+unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
+    "problems": [""], "?check": "", "duration_ms": 0, "?outcome": "", "at": "",
+    "title": "", "blamed": "", "blamed_title": "", "prompt": "", "exact_time": false,
+    "alarm_only_printed": false, "not_simulated": [""], "missing_commands": [""],
+    "unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
     "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";
 
@@ -42,24 +40,23 @@ const json::value& result_schema() {
   return schema;
 }
 
-// Adds the fields that may be missing. Returns false if the value does not fit the schema.
-bool fit_to_schema(json::value& value, const json::value& schema) {
+bool fits_schema(const json::value& value, const json::value& schema) {
   constexpr std::int64_t kLargestNumber = std::int64_t{1} << 40;
   if (value.kind() != schema.kind()) return false;
   if (value.is_int64()) return value.get_int64() >= 0 && value.get_int64() <= kLargestNumber;
   if (value.is_array()) {
-    return std::ranges::all_of(
-        value.get_array(), [&](json::value& item) { return fit_to_schema(item, schema.at(0)); });
+    return std::ranges::all_of(value.get_array(), [&](const json::value& item) {
+      return fits_schema(item, schema.at(0));
+    });
   }
   if (!value.is_object()) return true;
-  for (const auto& [key, type] : schema.get_object()) {
-    json::value& field = value.get_object()[key.substr(key.find_first_not_of("+?"))];
-    if (field.is_null() && key.starts_with('?')) continue;
-    if (field.is_null() && key.starts_with('+'))
-      field = type.is_array() ? json::value(json::array_kind) : type;
-    if (!fit_to_schema(field, type)) return false;
-  }
-  return true;
+  return std::ranges::all_of(schema.get_object(), [&](const json::key_value_pair& wanted) {
+    const bool may_be_null = wanted.key().starts_with('?');
+    const json::value* field =
+        value.get_object().if_contains(wanted.key().substr(may_be_null ? 1 : 0));
+    return field != nullptr &&
+           ((may_be_null && field->is_null()) || fits_schema(*field, wanted.value()));
+  });
 }
 
 bool is_valid_row(const json::value& run) {
@@ -77,22 +74,14 @@ json::object read_shard(const std::string& file) {
   const std::optional<std::string> text = read_file(file);
   if (!text) fail(Code::kNotFound, "There is no file " + file + ".", "");
   json::value value = parse_json(*text).value_or(json::value());
-  if (!fit_to_schema(value, result_schema()) || value.at("sweep") != kResultFormat ||
+  if (!fits_schema(value, result_schema()) || value.at("sweep") != kResultFormat ||
       value.at("shard") == 0 || number_at(value, "shard") > number_at(value, "shards") ||
       std::ranges::count(kEndingNames, text_at(value, "ended")) == 0 ||
       !std::ranges::all_of(value.at("runs").as_array(), is_valid_row)) {
-    fail(Code::kInvalidData, file + " is not the result of a fault sweep.",
+    fail(Code::kInvalidData, file + " is not the result of a fault sweep by this release.",
          "Give a file that `failsim fault sweep --output json` has printed.");
   }
-  json::object& result = value.as_object();
-  if (ending_of(result) == Ending::kComplete && result.at("not_run") != 0)
-    result["ended"] = "budget";
-  json::array& actions = result.at("baseline").at("actions").as_array();
-  if (actions.empty()) {
-    actions = result.at("baseline").at("changes").as_array();
-    for (json::value& action : actions) action.as_object()["origin"] = nullptr;
-  }
-  return std::move(result);
+  return std::move(value.as_object());
 }
 
 bool has_valid_baseline(const json::object& result) {

@@ -1,4 +1,4 @@
-// Reads the results of the shards of one sweep, including those of earlier releases.
+// Reads the results of the shards of one sweep.
 #pragma once
 
 #include <string>

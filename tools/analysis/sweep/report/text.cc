@@ -21,7 +21,6 @@ std::string warning_line(const std::string& text) {
   return std::string(wording::kWarningLabel) + as_one_line(text);
 }
 
-// The replay line of an earlier release may contain a line break.
 std::string detail_text(const wording::Detail& detail) {
   return (detail.label.empty() ? "" : detail.label + ": ") + as_one_line(detail.text) +
          (detail.text.empty() || detail.code.empty() ? "" : ": ") + as_lines(detail.code);

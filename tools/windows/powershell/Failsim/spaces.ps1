@@ -62,7 +62,6 @@ function Get-StorageJob {
     # Gets the repair jobs of Storage Spaces Direct. A job disappears when it is complete.
     [CmdletBinding()]
     param([string[]] $Name, [string[]] $FriendlyName, [string[]] $UniqueId, [string[]] $JobState,
-        [Parameter(DontShow)] [string[]] $DisplayName, [Parameter(DontShow)] [string[]] $RegistryKeyword,
         [Parameter(ValueFromPipeline)] [Alias('StorageSubSystem', 'StoragePool', 'VirtualDisk')]
         [psobject] $InputObject, [Alias('CimSession')] [psobject[]] $ComputerName)
     process {
@@ -75,7 +74,6 @@ function Get-StorageJob {
                 })
             Select-Matching $PSCmdlet $jobs @{
                 Name = 'Name'; FriendlyName = 'Name'; UniqueId = 'UniqueId'; JobState = 'JobState'
-                DisplayName = 'Name'; RegistryKeyword = 'Name'
             }
         }
     }
