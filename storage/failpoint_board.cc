@@ -57,8 +57,6 @@ bool take(Counter& used, std::uint32_t times) {
 
 // As a new file has it: all zero.
 struct FailpointBoard::Shared {
-  // The launcher of an older program, which stays during an upgrade, has its counts here.
-  std::array<Counter, 256> unused;
   std::array<Slot, kSlots> slots;
   std::array<Note, kNodesMax + 1> notes;
 

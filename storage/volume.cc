@@ -336,11 +336,8 @@ pb::VolumeRequest probe_request() {
   return request;
 }
 
-// The volume process of an older release refuses a probe for its lack of a VM name, but it checks
-// its disk first.
 bool has_probe_succeeded(const pb::VolumeReply& reply) {
-  const auto code = static_cast<Code>(reply.code());
-  return code == Code::kOk || code == Code::kInvalidData;
+  return static_cast<Code>(reply.code()) == Code::kOk;
 }
 
 std::optional<std::string> check_journal(const std::vector<pb::JournalRecord>& records) {

@@ -5,8 +5,8 @@
 // has changed a file, it sends the node kOrdersSignal. The process that removes a file reports the
 // end of the fault: that is the node, or the supervisor if the node has no process.
 //
-// The supervisor creates the folder, which is named after its process ID. A supervisor of an
-// earlier release creates none, and its nodes then keep no files, which it could not heal.
+// The supervisor creates the folder, which is named after its process ID. A node without a
+// supervisor keeps no files.
 #pragma once
 
 #include <filesystem>

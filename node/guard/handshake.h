@@ -1,8 +1,7 @@
 // Runs the authentication handshake of proof.h over an Asio connection.
 //
-// The completion handler gets permission_denied if the peer does not know the cluster secret, and
-// protocol_not_supported if the peer is an older version without authentication. The stream must
-// outlive the handshake; the handler may own it. The caller enforces timeouts.
+// The completion handler gets permission_denied if the peer does not know the cluster secret. The
+// stream must outlive the handshake; the handler may own it. The caller enforces timeouts.
 #pragma once
 
 #include <array>
@@ -47,12 +46,8 @@ void handshake_as_caller(Stream& stream, const boost::asio::ip::tcp::endpoint& t
   const auto handshake =
       std::make_shared<Handshake>(Handshake{Caller(secret, service, text_of(to)), std::move(done)});
   const auto prove = [&stream, handshake](const error_code& error, std::size_t bytes) {
-    const std::string_view reply(handshake->reply.data(), bytes);
-    if (reply.starts_with("HTTP/")) {
-      return handshake->done(make_error_code(boost::system::errc::protocol_not_supported));
-    }
     if (error) return handshake->done(error);
-    const auto proof = handshake->caller.answer(reply);
+    const auto proof = handshake->caller.answer({handshake->reply.data(), bytes});
     if (!proof) return handshake->done(make_error_code(boost::system::errc::permission_denied));
     handshake->proof = *proof;
     boost::asio::async_write(

@@ -64,7 +64,6 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   void met(beast::error_code error) {
-    answer_.is_from_older_release = error == boost::system::errc::protocol_not_supported;
     if (error == beast::error::timeout) return ended(error, Transport::kTimeout);
     // A stranger at that address, or nobody any more: it was told nothing.
     if (error) return ended(error, Transport::kRefused);

@@ -45,7 +45,6 @@ struct HttpAnswer {
   std::string content_type = {};
   std::string allow = {};
   std::chrono::nanoseconds virtual_time{0};  // how long a virtual cluster has taken
-  bool is_from_older_release = false;        // The server does not know the handshake.
 };
 
 // `done` is called once, by the thread that runs `context`. The returned function breaks the

@@ -27,11 +27,10 @@ std::uint64_t get(const std::byte* from, std::size_t bytes) {
   return number;
 }
 
-std::vector<std::byte> frame_of(FrameType type, std::span<const std::byte> body,
-                                std::uint32_t runs = 0) {
+std::vector<std::byte> frame_of(FrameType type, std::span<const std::byte> body) {
   std::vector<std::byte> frame;
   frame.reserve(kFrameHeaderBytes + body.size());
-  append_header({type, runs, body.size(), fast_crc32c(0, body)}, frame);
+  append_header({type, 0, body.size(), fast_crc32c(0, body)}, frame);
   frame.insert(frame.end(), body.begin(), body.end());
   return frame;
 }
@@ -148,7 +147,7 @@ std::vector<std::byte> welcome_frame(const std::vector<std::uint32_t>& write_cou
   std::vector<std::byte> body;
   body.reserve(write_counts.size() * kWriteCountBytes);
   for (const std::uint32_t count : write_counts) put(count, body);
-  return frame_of(FrameType::kWelcome, body, kAcceptsSplicedPages | kAcknowledgesModelled);
+  return frame_of(FrameType::kWelcome, body);
 }
 
 std::vector<std::uint32_t> decode_write_counts(std::span<const std::byte> bytes) {

@@ -18,7 +18,7 @@
 //   modelled, round_end, stream_end := header; `bytes` is the size that would have been sent, the
 //               round, 0
 //   welcome  := header, a body of `bytes`: nothing, or on stream 0 the write counts, u32 each, of
-//               the pages the target has kept (kept_pages.h); `runs` contains feature bits
+//               the pages the target has kept (kept_pages.h)
 //   others   := header, then a message of `bytes`
 //
 // All checksums are CRC-32C. That of a header covers the header before it, so that no length is
@@ -64,11 +64,6 @@
 namespace failsim::node {
 
 inline constexpr std::uint32_t kDataPathVersion = 2;  // of a hello
-// A feature bit of a welcome: the target understands the frames spliced and acknowledge. Older
-// releases neither set nor read it.
-inline constexpr std::uint32_t kAcceptsSplicedPages = 1;
-// Another one: the target also answers an acknowledge for a modelled VM.
-inline constexpr std::uint32_t kAcknowledgesModelled = 2;
 
 enum class FrameType : std::uint16_t {
   kHello = 1,

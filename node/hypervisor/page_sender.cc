@@ -31,7 +31,6 @@ Io PageSender::send_pages(GuestMemory& memory, const PageRuns& runs) {
 }
 
 Io PageSender::splice_pages(GuestMemory& memory, const PageRuns& runs) {
-  assert(can_splice_);
   if (unacknowledged_.pages + runs.pages > kUnacknowledgedPagesMax) {
     const Io sealed = seal_spliced(memory);
     if (sealed != Io::kDone) return sealed;
@@ -114,19 +113,16 @@ Io PageSender::send_body(FrameType type, std::size_t entries) {
 
 Io PageSender::send_modelled(std::uint64_t bytes) {
   append_header({FrameType::kModelled, 0, bytes}, kept_back_);
-  return is_modelled_acknowledged_ ? request_acknowledge() : flush();
+  return request_acknowledge();
 }
 
 Io PageSender::await_acknowledge(Time until, bool& has_arrived) {
-  has_arrived = true;
-  if (!is_modelled_acknowledged_) return Io::kDone;
   const Io waited = channel_.await_input(until, has_arrived);
   if (waited != Io::kDone || !has_arrived) return waited;
   return channel_.expect(acknowledge_frame(), kStreamSilenceLimit);
 }
 
 Io PageSender::await_delivery() {
-  if (!can_splice_) return Io::kDone;
   const Io asked = request_acknowledge();
   return asked == Io::kDone ? channel_.expect(acknowledge_frame(), kStreamSilenceLimit) : asked;
 }

@@ -34,7 +34,7 @@ class PageSender {
   // follow with the next frame, or with flush().
   Io send_pages(GuestMemory& memory, const PageRuns& runs);
   // Like send_pages(), but the pages are passed by reference, and their seals follow with a later
-  // call of this function or of seal_spliced(). Requires can_splice().
+  // call of this function or of seal_spliced().
   Io splice_pages(GuestMemory& memory, const PageRuns& runs);
   // Waits until the target has read all spliced pages, and sends their seals. Must be called before
   // any of these pages is taken from the dirty bitmap again.
@@ -49,9 +49,9 @@ class PageSender {
   // Sends the size of a part of modelled memory, and asks the target to acknowledge it.
   Io send_modelled(std::uint64_t bytes);
   // Waits until the oldest such part is acknowledged, or until the time or a wake-up. Call it only
-  // while a part is unacknowledged. With an older target, a part counts as acknowledged at once.
+  // while a part is unacknowledged.
   Io await_acknowledge(Time until, bool& has_arrived);
-  // Waits until the target has read all pages that were sent, unless it is too old to answer.
+  // Waits until the target has read all pages that were sent.
   Io await_delivery();
   Io pause(Time until) { return channel_.pause(until); }
   Io send_header(const FrameHeader& header);
@@ -59,10 +59,6 @@ class PageSender {
   // Nothing is kept back any more.
   Io flush();
 
-  // Records that the target accepts spliced pages.
-  void allow_splicing() { can_splice_ = true; }
-  void expect_modelled_acknowledged() { is_modelled_acknowledged_ = true; }
-  bool can_splice() const { return can_splice_; }
   // Of the pages that send_pages() sent last, in their order.
   const std::vector<std::uint64_t>& seals() const { return seals_; }
   // How much of pages to send at once at the rate of the moment: so little that a slow stream
@@ -80,8 +76,6 @@ class PageSender {
 
   Channel& channel_;
   SharedLink& link_;
-  bool can_splice_ = false;
-  bool is_modelled_acknowledged_ = false;
   PageRuns unacknowledged_;  // spliced pages whose seals have not been sent
   // Reused.
   std::vector<std::byte> head_;

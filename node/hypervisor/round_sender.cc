@@ -127,8 +127,7 @@ Io RoundSender::send_written(const PageRuns& written) {
 Io RoundSender::send_plain(const PageRuns& written) {
   const Time began = boottime_now();
   // A page that later frames may refer to must arrive as it is now, so it must be copied.
-  const bool splices =
-      sender_.can_splice() && written.pages >= kSplicedPagesMin && !repeated_.is_on();
+  const bool splices = written.pages >= kSplicedPagesMin && !repeated_.is_on();
   const Io sent =
       splices ? sender_.splice_pages(memory_, written) : sender_.send_pages(memory_, written);
   if (sent != Io::kDone) return sent;

@@ -144,8 +144,6 @@ bool SourceConnections::hear_welcome(std::uint32_t stream) {
     return reports_.fail(VMTaskResult::kUnexpectedError,
                          asking + " got an invalid or corrupted response");
   }
-  if ((header->runs & kAcceptsSplicedPages) != 0) sender(stream).allow_splicing();
-  if ((header->runs & kAcknowledgesModelled) != 0) sender(stream).expect_modelled_acknowledged();
   if (!counts.empty()) kept_counts_ = decode_write_counts(counts);
   return true;
 }

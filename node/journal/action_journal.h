@@ -23,8 +23,8 @@ class ActionJournal {
 
   // Creates the journal, or discards its older half if it is full. Only the supervisor calls this.
   std::optional<Error> maintain() const;
-  // A note without a time gets the present one. Under the supervisor of an older release, there is
-  // no journal, and nothing is written.
+  // A note without a time gets the present one. Nothing is written before the supervisor has
+  // created the journal.
   std::optional<Error> append(incident::ActionNote note) const;
   // Notes that cannot be read count as discarded.
   incident::ActionLog read() const;

@@ -177,12 +177,6 @@ void Dashboard::run_command(const HttpRequest& request, const Respond& respond) 
 }
 
 void Dashboard::get_scenario(const HttpRequest& request, const Respond& respond) {
-  // The control endpoint of 1bf982ad passes a node's request back to a node.
-  if (request.target == kForwardedScenario) {
-    return respond(response_of(
-        {Code::kInvalidState, "The supervisor runs an older release, which cannot save a scenario.",
-         "Use: failsim scenario record"}));
-  }
   if (const auto error = query_of(request.target).finish()) return respond(response_of(*error));
   backend_.write_scenario([respond](const Result<std::string>& text) {
     if (!text) return respond(response_of(text.error()));

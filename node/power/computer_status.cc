@@ -34,9 +34,6 @@ Computers computers_from_json(const boost::json::value& rows) {
   Computers computers;
   for (const boost::json::value& row : rows.as_array()) {
     const boost::json::value& service = row.at("service");
-    // A supervisor of an older release does not publish this field.
-    const boost::json::value* const postponed =
-        row.as_object().if_contains("is_shutdown_postponed");
     computers[row.at("id").to_number<NodeId>()] = {
         static_cast<ComputerState>(row.at("state").to_number<std::uint8_t>()),
         service.is_null() ? std::nullopt : std::optional(service.to_number<std::uint32_t>()),
@@ -45,7 +42,7 @@ Computers computers_from_json(const boost::json::value& rows) {
         row.at("is_changing").as_bool(),
         row.at("is_stuck").as_bool(),
         row.at("booted_ns").to_number<std::int64_t>(),
-        postponed != nullptr && postponed->as_bool()};
+        row.at("is_shutdown_postponed").as_bool()};
   }
   return computers;
 }

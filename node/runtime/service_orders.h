@@ -55,7 +55,7 @@ std::optional<Error> write_service_report(const std::string& directory,
                                           const ServiceReport& report);
 std::optional<ServiceReport> read_service_report(const std::string& directory);
 
-// Returns nothing if the node has no supervisor, or one of an older release.
+// Returns nothing if the node has no supervisor.
 std::optional<Computers> read_published_computers(const std::string& directory);
 
 }  // namespace failsim::node

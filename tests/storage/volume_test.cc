@@ -101,12 +101,11 @@ TYPED_TEST(AnyVolume, AProbeLeavesTheOwnerRegistered) {
   EXPECT_EQ(this->ask(append_request("web", kFirst, 1)), Code::kOk);
 }
 
-// An older release does not know the body of a probe, and so it sees an empty request.
-TYPED_TEST(AnyVolume, TheRefusalOfAnOlderReleaseCountsAsASuccessfulProbe) {
+TYPED_TEST(AnyVolume, ARefusalIsNoSuccessfulProbe) {
   pb::VolumeRequest request = probe_request();
   request.clear_body();
   EXPECT_NE(this->ask(request), Code::kOk);
-  EXPECT_TRUE(has_probe_succeeded(this->reply_));
+  EXPECT_FALSE(has_probe_succeeded(this->reply_));
 }
 
 TYPED_TEST(AnyVolume, AcknowledgesTheSameCounterAgainWithoutASecondRecord) {

@@ -1,7 +1,6 @@
 #include "tools/cli/group_history.h"
 
 #include "cluster/event/event_table.h"
-#include "tools/backend/client/event_message.h"
 
 namespace failsim::cli {
 namespace {
@@ -37,7 +36,7 @@ std::vector<GroupHistoryLine> group_history(const std::string& vm, const json::a
     }
     // Earlier events are about a deleted group of the same name.
     if (is_event(kind, "vm-created") || is_event(kind, "group-created")) history.clear();
-    history.push_back({text_in(event, "time"), event_message(event)});
+    history.push_back({text_in(event, "time"), text_in(event, "message")});
   }
   return history;
 }

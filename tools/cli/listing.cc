@@ -244,7 +244,7 @@ json::object with_numbers_in_words(const model::Class* type, json::object object
 Column property_column(const std::string& key) {
   return {key, "", [key](const json::object& property) {
             const json::value value = field_or_null(property, key);
-            const std::string unit = text_in(property, "unit"_opt);
+            const std::string unit = text_in(property, "unit");
             if (!value.is_int64() || unit == "switch") return readable(key, value);
             const std::string words =
                 words_for_number(text_in(property, "name"), unit, value.get_int64());

@@ -45,10 +45,9 @@ class AccountLines final : public PhaseLines {
   void print_outcome(const json::object& migration) override {
     const int exit = migration_exit(migration);
     const bool has_failed = exit == kExitOnSource || exit == kExitElsewhere;
-    print_line(text_in(migration, "status"_opt),
-               has_failed
-                   ? cause_of_failure(cluster_, migration) + " " + vm_fate_sentence(migration)
-                   : migration_sentence(migration));
+    print_line(text_in(migration, "status"), has_failed ? cause_of_failure(cluster_, migration) +
+                                                              " " + vm_fate_sentence(migration)
+                                                        : migration_sentence(migration));
   }
 
  protected:
@@ -78,8 +77,7 @@ std::string strike_text(const Client& client, const control::Strike& strike) {
 }
 
 void warn_of_move(Output& output, const json::value& row) {
-  // A node of an older release does not send this field.
-  const std::string warning = text_in(row.as_object(), "move_warning"_opt);
+  const std::string warning = text_in(row.as_object(), "move_warning");
   if (!warning.empty()) output.message("Warning: " + as_one_line(warning));
 }
 

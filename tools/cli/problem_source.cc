@@ -7,7 +7,6 @@
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/store_content.h"
 
 namespace failsim::cli {
 namespace {
@@ -16,26 +15,10 @@ void append_problem(json::array& rows, diagnosis::Problem problem) {
   rows.push_back(node::json_of(model::problem_object(std::move(problem))));
 }
 
-// An older release has no such route, but its database can be diagnosed here.
-json::array problems_of_older_release(Client& client) {
-  json::array rows;
-  std::string cause = "The node runs an older release, so only its database was checked.";
-  try {
-    for (diagnosis::Problem& problem : diagnosis::diagnose(newest_state(client.directory())))
-      append_problem(rows, std::move(problem));
-  } catch (const Failure& failure) {
-    cause = "The node runs an older release. " + failure.error.message;
-  }
-  append_problem(rows,
-                 {diagnosis::ReasonId::kIncompleteDiagnosis, client.description().name, cause});
-  return rows;
-}
-
 json::array problem_rows(Client& client) {
   try {
     return client.get("/v1/problems").as_array();
   } catch (const Failure& failure) {
-    if (failure.error.code == Code::kNotFound) return problems_of_older_release(client);
     if (!is_absence(failure)) throw;
     json::array rows;
     append_problem(rows, {diagnosis::ReasonId::kIncompleteDiagnosis, client.description().name,

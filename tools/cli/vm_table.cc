@@ -14,14 +14,14 @@ std::string migration_of(const json::object& vm) {
   if ((enum_value_in(vm, "status_information") & kWaitingInQueueForMove) != 0) return "Queued";
   const auto state = static_cast<MigrationState>(enum_value_in(vm, "migration_state"));
   if (state == MigrationState::kNoMigration) return "-";
-  const char* key = is_null_in(vm, "migration_status"_opt) ? "migration_state" : "migration_status";
+  const char* key = is_null_in(vm, "migration_status") ? "migration_state" : "migration_status";
   const bool is_under_way = state != MigrationState::kCanceled && state != MigrationState::kFailure;
   return plain_in(vm, key) + (is_under_way ? ", " + plain_in(vm, "migration_progress") + " %" : "");
 }
 
 // How far what takes its time has come.
 std::string work_of(const json::object& vm) {
-  const json::object& task = object_in(vm, "task"_opt);
+  const json::object& task = object_in(vm, "task");
   if (task.empty()) return "";
   const std::string percent = plain_in(task, "progress") + " %";
   return (text_in(task, "kind") == "move-storage" ? ", moving storage, " : ", ") + percent;
@@ -33,7 +33,7 @@ std::string state_of(const json::object& vm) {
 
 std::string memory_of(const json::object& vm) {
   const std::uint64_t first = number_in(vm, "memory_bytes");
-  const std::uint64_t now = number_in(vm, "assigned_memory_bytes"_opt);
+  const std::uint64_t now = number_in(vm, "assigned_memory_bytes");
   return now > first ? show_size(now) + ", grown from " + show_size(first) : show_size(first);
 }
 
@@ -43,7 +43,7 @@ std::string guest_of(const json::object& vm) {
   const bool is_off = state == VmState::kTurnedOff || state == VmState::kSaved;
   if (guest.empty()) return is_off ? "-" : "not responding";
   return std::string(flag_in(guest, "executing") ? "running" : "frozen") + ", counter " +
-         plain_in(guest, "counter") + ", boot " + plain_in(vm, "boots"_opt);
+         plain_in(guest, "counter") + ", boot " + plain_in(vm, "boots");
 }
 
 std::string run_of(const json::object& run) {
@@ -78,7 +78,7 @@ Columns vm_details(const json::object& vm) {
                      {"guest", "", guest_of},
                      {"migration_state", "migration", migration_of},
                      {"vm_id", "id"}};
-  if (is_null_in(vm, "program"_opt)) return columns;
+  if (is_null_in(vm, "program")) return columns;
   const json::object& program = vm.at("program").as_object();
   const auto add = [&columns](const char* label, const std::string& text) {
     columns.emplace_back("program", label, [text](const json::object&) { return text; });

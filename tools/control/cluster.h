@@ -119,8 +119,8 @@ class Cluster {
   // Returns true if the Cluster service has ended, and is not about to be started again.
   virtual bool has_exited(NodeId member) const = 0;
   virtual std::string last_log_line(NodeId member) const = 0;
-  // The supervisor of an older release takes no order but kStart.
-  virtual bool takes_orders() const { return true; }
+  // Returns false if the whole cluster is down.
+  virtual bool takes_orders() const = 0;
   // Throws kConnectionRefused if the whole cluster is down, or if the member cannot be started.
   virtual void check_can_start(NodeId member) const = 0;
   virtual Task<> order(MachineOrder order) = 0;

@@ -7,9 +7,6 @@
 namespace failsim::control {
 namespace {
 
-constexpr std::uint64_t kLevelWithOfflineDrain = 8;
-constexpr std::uint64_t kLevelWithUnclusteredVms = 13;
-
 pb::Request pause_until_start(NodeId node, bool drains, bool takes_offline) {
   pb::Request request;
   pb::Request::PauseNode& pause = *request.mutable_pause_node();
@@ -56,8 +53,7 @@ Task<std::string> drain_for_stop(Cluster& cluster, NodeId node, Duration limit) 
     if (is_witness(node) || !cluster.quorum().is_led) co_return "";
     if (co_await cluster.setting("DrainOnShutdown") == 0) co_return "";
     const Deadline deadline = co_await drain_deadline(cluster, limit);
-    const std::uint64_t level = co_await cluster.setting("ClusterFunctionalLevel");
-    const TaskId drain = co_await begin_drain(cluster, node, level >= kLevelWithOfflineDrain);
+    const TaskId drain = co_await begin_drain(cluster, node, true);
     co_return co_await wait_for_drain(cluster, drain, deadline);
   } catch (const Failure& failure) {
     co_return failure.error.message;
@@ -84,8 +80,7 @@ Task<> take_groups_offline(Cluster& cluster, bool computers_stay_on) {
   std::vector<TaskId> tasks;
   tasks.reserve(rows.size());
   for (const NodeRow& row : rows) tasks.push_back(co_await begin_drain(cluster, row.id, true));
-  const std::uint64_t level = co_await cluster.setting("ClusterFunctionalLevel");
-  if (!computers_stay_on && level >= kLevelWithUnclusteredVms) {
+  if (!computers_stay_on) {
     const std::vector<NodeId> hosts = co_await cluster.hosts_of_unclustered_vms();
     for (const NodeRow& row : rows) {
       if (std::ranges::count(hosts, row.id) == 0) continue;

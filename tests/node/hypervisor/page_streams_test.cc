@@ -35,7 +35,6 @@ class PageStreams : public testing::Test {
     in.emplace(Fd(ends[1]), in_signal);
     link.emplace(limit);
     sender.emplace(*out, *link);
-    sender->allow_splicing();
     rounds.emplace(*sender, *link, source, RoundSender::Place{0, 1, compress});
     receiver.emplace(*in, target, touched, 0, 1);
   }

@@ -44,18 +44,6 @@ TEST(SourceConnections, TheFirstWelcomeTellsWhatTheTargetHasKept) {
   EXPECT_TRUE(source.connections.take_kept_counts().empty()) << "told once";
 }
 
-TEST(SourceConnections, SplicesOnlyIfTheWelcomeAllowsIt) {
-  std::vector<std::byte> older_welcome;
-  append_header({FrameType::kWelcome}, older_welcome);
-  TargetPort target([&](const pb::TransferHello& hello) {
-    return hello.stream() == 0 ? older_welcome : welcome_frame({});
-  });
-  SourceParts source(2);
-  ASSERT_TRUE(source.connections.connect());
-  EXPECT_FALSE(source.connections.sender(0).can_splice());
-  EXPECT_TRUE(source.connections.sender(1).can_splice());
-}
-
 TEST(SourceConnections, KeptCountsOfAnotherSizeAreNoWelcome) {
   TargetPort target([&](const pb::TransferHello&) { return welcome_frame({1, 2, 3}); });
   SourceParts source;

@@ -67,7 +67,6 @@ class SplicedPages : public testing::Test {
     out.emplace(Fd(ends[0]), out_signal, std::make_unique<PageCorrupter>(corrupts));
     in.emplace(Fd(ends[1]), in_signal);
     sender.emplace(*out, link);
-    sender->allow_splicing();
     receiver.emplace(*in, target, touched, 0, 1);
     for (std::uint64_t page = 0; page < 4; ++page) write(page, 1);
     source.dirty().clear_all();
@@ -223,7 +222,6 @@ TEST_F(SplicedPages, ASourceThatNeverSendsTheChecksumsIsRefused) {
   std::future<bool> received = start_receiving();
   for (std::uint64_t page = 0; page <= kUnacknowledgedPagesMax; page += kFrameRunsMax) {
     sender.emplace(*out, link);  // A new sender has forgotten the earlier pages.
-    sender->allow_splicing();
     splice(page, kFrameRunsMax);
   }
   EXPECT_FALSE(received.get());

@@ -25,6 +25,8 @@ json::object healthy_status(int node_count, int vm_count) {
                                {"state", enumeration(5, "Running")},
                                {"owner_node", node_called(i % node_count)},
                                {"memory_bytes", 0},
+                               {"assigned_memory_bytes", 0},
+                               {"task", nullptr},
                                {"status_information", nullptr},
                                {"migration_state", nullptr},
                                {"job_id", nullptr},

@@ -1,7 +1,6 @@
 #include "tools/analysis/watch/event_line.h"
 
 #include "cluster/base/unicode.h"
-#include "tools/backend/client/event_message.h"
 #include "tools/base/table.h"
 
 namespace failsim::cli {
@@ -19,16 +18,16 @@ std::string clock_of_event(const json::object& event) {
 }  // namespace
 
 std::string event_line(const json::object& event) {
-  const bool shows_level = enum_value_in(event, "level"_opt) < kInformation;
+  const bool shows_level = enum_value_in(event, "level") < kInformation;
   return as_one_line(
       padded(plain_in(event, "number") + " ", 6) + clock_of_event(event) +
       padded(plain_in(event, "node") + " ", 9) + padded(plain_in(event, "kind") + " ", 20) +
       padded(plain_in(event, "object") + " ", 14) +
-      (shows_level ? enum_name_in(event, "level"_opt) + ": " : "") + event_message(event));
+      (shows_level ? enum_name_in(event, "level") + ": " : "") + text_in(event, "message"));
 }
 
 std::string short_event_line(const json::object& event) {
-  return as_one_line(clock_of_event(event) + event_message(event));
+  return as_one_line(clock_of_event(event) + text_in(event, "message"));
 }
 
 }  // namespace failsim::cli

@@ -52,7 +52,7 @@ std::string PlaybackServer::listen() {
   description.subnet = cli::free_subnet(directory_, description);
   directory_.write_description(description);
   const cli::ProcessMark self = cli::mark_of(::getpid()).value();
-  directory_.write_processes({self, {{node_name(1), self}}});
+  directory_.write_processes({self, {{node_name(1), self}}, {{1, node::running_computer(0)}}});
   node::HttpServerConfig config;
   config.address = description.node_address(1);
   config.port = cli::kApiPort;

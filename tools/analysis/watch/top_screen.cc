@@ -46,7 +46,7 @@ std::string migration_text(const json::object& migration) {
   const std::string trouble = text_in(migration, "not_converging");
   return "migrating to " + plain_in(migration, "to") + ", " +
          plain_in(migration, "migration_progress") + " %, " +
-         (trouble.empty() ? text_in(migration, "status"_opt) : "not converging");
+         (trouble.empty() ? text_in(migration, "status") : "not converging");
 }
 
 const json::object& quorum_in(const json::object& snapshot) {
@@ -55,7 +55,7 @@ const json::object& quorum_in(const json::object& snapshot) {
 
 ProblemList problems_in(const json::object& snapshot) {
   json::array rows;
-  for (const auto& row : object_in(snapshot, "problems"_opt)) rows.push_back(row.value());
+  for (const auto& row : object_in(snapshot, "problems")) rows.push_back(row.value());
   return ProblemList(std::move(rows));
 }
 
@@ -204,8 +204,6 @@ std::vector<std::string> top_head(const json::object& snapshot, std::size_t most
   const ProblemList problems = problems_in(snapshot);
   if (!problems.rows().empty())
     lines.front() += " " + counted(problems.rows().size(), "problem") + ".";
-  if (!snapshot.contains("problems"))
-    lines.emplace_back("This node runs an older release. For problems, see: failsim status");
   for (const std::string& line : problems.lines(1)) lines.push_back("! " + line);
   const std::string note = text_in(object_in(cluster, "stage"), "note");
   if (!note.empty()) lines.push_back(note);

@@ -6,7 +6,6 @@ add_library(cluster_client STATIC
   computers.cc
   control.cc
   directory.cc
-  event_message.cc
   fault_rows.cc
   http.cc
   intercepted_command.cc

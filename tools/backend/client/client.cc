@@ -60,7 +60,9 @@ Client::Client(const ClusterDirectory& directory, const ClusterDescription& desc
       secret_(directory.secret()),
       clock_(directory, description.is_virtual),
       limit_(limit),
-      client_id_(random_hex(8)) {}
+      client_id_(random_hex(8)) {
+  directory.require_same_formats();
+}
 
 void Client::set_request_id(const std::string& id) {
   const std::size_t colon = id.rfind(':');
@@ -172,8 +174,7 @@ std::vector<std::uint32_t> Client::nodes_to_ask() const {
   const RunningProcesses running = directory_.processes().value_or(RunningProcesses());
   // A node without its Cluster service answers from a copy that is out of date.
   std::ranges::stable_partition(nodes, [&running](NodeId node) {
-    return !running.computers || !running.computers->contains(node) ||
-           running.computers->at(node).service;
+    return !running.computers.contains(node) || running.computers.at(node).service;
   });
   std::stable_partition(nodes.begin(), nodes.end(), [&](std::uint32_t node) {
     const auto process = process_among(directory_, running, node_name(node));

@@ -71,9 +71,7 @@ std::vector<json::object> quorum_members_in(const json::object& quorum) {
   return seats;
 }
 
-// Releases before functional level 9 report only the name, which is the default name there.
 NodeId id_of_member(const json::object& member) {
-  if (!member.contains("id")) return request::node_named(text_in(member, "name"));
   return static_cast<NodeId>(number_in(member, "id"));
 }
 

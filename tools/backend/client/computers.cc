@@ -6,10 +6,8 @@ namespace failsim::cli {
 node::ComputerStatus computer_status(const RunningProcesses& running, NodeId member) {
   const RunningChild* const child = running.find(node_name(member));
   const bool has_process = child != nullptr && is_alive(child->process);
-  if (!running.computers)
-    return has_process ? node::running_computer(child->instance) : node::ComputerStatus();
-  const auto found = running.computers->find(member);
-  if (found == running.computers->end()) return {};
+  const auto found = running.computers.find(member);
+  if (found == running.computers.end()) return {};
   if (has_process) return found->second;
   if (!is_alive(running.supervisor)) return {};
   return found->second.is_on() ? node::ComputerStatus{.is_changing = found->second.is_changing}

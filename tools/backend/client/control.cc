@@ -138,6 +138,7 @@ void answer_command(int connection, const json::object& answer) {
 
 json::object command_supervisor(const ClusterDirectory& directory, const json::object& command,
                                 std::chrono::seconds limit) {
+  if (text_in(command, "command") != "down") directory.require_same_formats();
   const int socket = connect_in(directory.path(), kName, SOCK_STREAM);
   std::optional<json::object> answer;
   if (socket >= 0) {

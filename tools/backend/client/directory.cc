@@ -9,6 +9,7 @@
 
 #include "cluster/base/incarnation.h"
 #include "cluster/base/units.h"
+#include "cluster/wire/frame.h"
 #include "node/base/endings.h"
 #include "tools/base/errors.h"
 
@@ -200,9 +201,10 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
                                 static_cast<std::uint32_t>(number_in(row, "instance")),
                                 flag_in(row, "is_frozen"_opt)});
   }
-  if (const json::value* rows = object->if_contains("computers")) {
-    running.computers = node::computers_from_json(*rows);
-  }
+  // Any release may have written this file. The wire format rises with every store format.
+  running.has_other_format = number_in(*object, "wire_format"_opt) != kWireVersion;
+  if (!running.has_other_format)
+    running.computers = node::computers_from_json(field_in(*object, "computers"));
   return running;
 }
 
@@ -213,10 +215,11 @@ void ClusterDirectory::write_processes(const RunningProcesses& processes) const 
         {"name", child.name}, {"process", to_json(child.process)}, {"instance", child.instance}});
     if (child.is_frozen) children.back().as_object()["is_frozen"] = true;
   }
-  json::object object = {{"place", place()},
-                         {"supervisor", to_json(processes.supervisor)},
-                         {"children", std::move(children)}};
-  if (processes.computers) object["computers"] = node::computers_as_json(*processes.computers);
+  const json::object object = {{"place", place()},
+                               {"wire_format", kWireVersion},
+                               {"supervisor", to_json(processes.supervisor)},
+                               {"children", std::move(children)},
+                               {"computers", node::computers_as_json(processes.computers)}};
   replace_file(processes_file(), json::serialize(object) + "\n");
 }
 
@@ -224,6 +227,15 @@ std::optional<RunningProcesses> ClusterDirectory::supervised() const {
   std::optional<RunningProcesses> running = processes();
   if (running && !is_alive(running->supervisor)) return std::nullopt;
   return running;
+}
+
+void ClusterDirectory::require_same_formats() const {
+  const std::optional<RunningProcesses> running = supervised();
+  if (!running || !running->has_other_format) return;
+  const std::string option = " --dir " + shell_word(path_.string());
+  fail(Code::kInvalidState,
+       "The cluster is still running under another release of failsim, which has other formats.",
+       "Stop it and start it again: failsim down" + option + " && failsim up --detach" + option);
 }
 
 std::string ClusterDirectory::token() const {

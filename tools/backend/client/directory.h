@@ -47,7 +47,7 @@ inline constexpr std::uint64_t kDefaultNodeMemory = std::uint64_t{4} << 30;
 
 struct ClusterDescription {
   std::string name;
-  std::string subnet;  // "127.X.Y"
+  std::string subnet;       // "127.X.Y"
   std::uint32_t nodes = 0;  // the highest number; ClusterDirectory::nodes() has those there are
   std::uint64_t node_memory_bytes = 0;
   std::uint64_t record_limit_bytes = 0;  // of a recording; 0 = the nodes are not recorded
@@ -75,8 +75,9 @@ struct RunningChild {
 struct RunningProcesses {
   ProcessMark supervisor;
   std::vector<RunningChild> children;
-  // A supervisor of an older release does not publish these.
-  std::optional<node::Computers> computers = {};
+  node::Computers computers = {};
+  // The supervisor has another wire format than this program. Only its processes are known then.
+  bool has_other_format = false;
 
   const RunningChild* find(const std::string& name) const;
 };
@@ -137,6 +138,9 @@ class ClusterDirectory {
   void write_processes(const RunningProcesses& processes) const;
   // The same, if the supervisor is alive.
   std::optional<RunningProcesses> supervised() const;
+  // Throws a Failure if the cluster is running under a release with other formats. Such a cluster
+  // can only be stopped, so a Client and every other command to the supervisor call this first.
+  void require_same_formats() const;
 
   std::string token() const;
   node::Secret secret() const;

@@ -9,7 +9,6 @@
 #include "node/api/interception.h"
 #include "node/api/request_origin.h"
 #include "node/base/system_calls.h"
-#include "tools/base/errors.h"
 
 namespace failsim::cli {
 namespace {
@@ -71,10 +70,7 @@ HttpAnswer exchange(const HttpRequest& request) {
   const auto keep = [&answer](HttpAnswer received) { answer = std::move(received); };
   node::begin_call(context, with_sender(request, own_user_agent()), keep);
   context.run();
-  if (!answer.is_from_older_release) return answer;
-  fail(Code::kInvalidState,
-       "The cluster runs with an older failsim, which this failsim cannot connect to.",
-       "Stop it with: failsim down; then start it again with: failsim up");
+  return answer;
 }
 
 // The control endpoint passes requests on with this function. Its process may be a fork of a sweep,

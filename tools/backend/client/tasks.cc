@@ -7,7 +7,6 @@
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
 #include "cluster/migration/outcome_words.h"
-#include "tools/backend/client/event_message.h"
 
 namespace failsim::cli {
 namespace {
@@ -87,9 +86,9 @@ void settle_downtime(Client& client, json::object& migration) {
   const std::string vm = text_in(migration, "vm");
   // The last read comes after a pause, in which a node that lives has sent its measurement.
   for (bool is_settled = false; !is_settled && client.clock().now() < deadline;) {
-    const bool will_be_measured = flag_in(migration, "is_downtime_estimate"_opt) &&
-                                  !flag_in(migration, "restarted_elsewhere");
-    is_settled = !flag_in(migration, "is_vm_down"_opt) && !will_be_measured;
+    const bool will_be_measured =
+        flag_in(migration, "is_downtime_estimate") && !flag_in(migration, "restarted_elsewhere");
+    is_settled = !flag_in(migration, "is_vm_down") && !will_be_measured;
     client.clock().sleep(kSettlePause);
     migration = migration_of_job(client, vm, number_in(migration, "job_id"));
   }
@@ -192,7 +191,7 @@ void PhaseLines::print_new() {
 
 void PhaseLines::print_outcome(const json::object& migration) {
   if (progress_.on_terminal()) return;
-  progress_.phase(text_in(migration, "vm") + ": " + text_in(migration, "status"_opt));
+  progress_.phase(text_in(migration, "vm") + ": " + text_in(migration, "status"));
 }
 
 void PhaseLines::print_phase(const std::string& vm, MigrationState phase) {
@@ -222,7 +221,7 @@ void PhaseLines::print(const json::object& event) {
   const std::string vm = text_in(event, "vm"_opt);
   if (is_event(kind, "not-converging") || is_event(kind, "post-copy") || is_event(kind, "queued") ||
       is_event(kind, "job-state")) {
-    progress_.phase(event_message(event));
+    progress_.phase(text_in(event, "message"));
   }
   if (!is_event(kind, "migration-state")) return;
   const std::uint64_t state = enum_value_in(event, "to");
@@ -244,7 +243,7 @@ std::string expectation_text(const json::object& migration) {
 }
 
 std::string progress_line(const json::object& migration) {
-  const std::string head = text_in(migration, "vm") + ": " + text_in(migration, "status"_opt);
+  const std::string head = text_in(migration, "vm") + ": " + text_in(migration, "status");
   if (enum_name_in(migration, "job_state") == "New") return head;
   return head + "  " + plain_in(migration, "migration_progress") + " %, round " +
          plain_in(migration, "rounds") + ", " + show_size(number_in(migration, "bytes_sent")) +
@@ -300,17 +299,17 @@ int migration_exit(const json::object& migration) {
 }
 
 std::string downtime_text(const json::object& migration) {
-  return (flag_in(migration, "is_downtime_estimate"_opt) ? "up to " : "") +
+  return (flag_in(migration, "is_downtime_estimate") ? "up to " : "") +
          show_duration_ms(number_in(migration, "downtime_ms"));
 }
 
 std::string vm_fate_sentence(const json::object& migration) {
   const std::string vm = text_in(migration, "vm");
   const std::string downtime = downtime_text(migration);
-  if (flag_in(migration, "is_vm_down"_opt)) {
+  if (flag_in(migration, "is_vm_down")) {
     return vm +
-           (flag_in(migration, "is_downtime_estimate"_opt) ? " has not been seen running for "
-                                                           : " has been down for ") +
+           (flag_in(migration, "is_downtime_estimate") ? " has not been seen running for "
+                                                       : " has been down for ") +
            show_duration_ms(number_in(migration, "downtime_ms")) + ".";
   }
   const bool has_downtime = number_in(migration, "downtime_ms") != 0;

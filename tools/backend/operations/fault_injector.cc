@@ -9,7 +9,6 @@
 
 #include "cluster/fault/named_hit.h"
 #include "cluster/state/cluster_state.h"
-#include "node/faults/fault_files.h"
 #include "node/incident/action_log.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
@@ -200,7 +199,6 @@ class FaultsOnProcesses final : public SupervisedFaults {
   std::vector<FaultPart> parts_of_guests(const fault::Order& order);
   std::vector<FaultPart> parts_of_all_nodes(const fault::Order& order);
   control::HealthyVotes healthy_votes();
-  bool keeps_files() const;
   void leave_out_absent(InjectedFault& fault) const;
   bool is_running(NodeId node) const {
     return process_of_node(client_.directory(), node_name(node)).has_value();
@@ -235,7 +233,7 @@ InjectedFault FaultsOnProcesses::inject(const fault::Order& order) {
 }
 
 void FaultsOnProcesses::perform(const FaultPart& part, std::uint64_t id) {
-  const bool can_wait = part.node == kNoNode || (part.order.kind->lasts && keeps_files());
+  const bool can_wait = part.node == kNoNode || part.order.kind->lasts;
   if (part.node != kNoNode && (!can_wait || is_responsive(client_.directory(), part.node))) {
     try {
       ask_node(part.node, "POST", "/v1/faults",
@@ -246,12 +244,6 @@ void FaultsOnProcesses::perform(const FaultPart& part, std::uint64_t id) {
     }
   }
   SupervisedFaults::perform(part, id);
-}
-
-// Returns false under a supervisor of an earlier release.
-bool FaultsOnProcesses::keeps_files() const {
-  const std::optional<RunningProcesses> running = client_.directory().processes();
-  return running && node::FaultFiles(client_.directory().path(), running->supervisor.pid).exist();
 }
 
 // ---- The parts of a fault -----------------------------------------------------------------------
@@ -286,7 +278,7 @@ InjectedFault FaultsOnProcesses::plan(const fault::Order& order) {
   // Real processes ignore the class of a link-rate on the links of the volume.
   const std::optional<Error> error = control::traffic_refused(order);
   if (error && order.kind->effect != fault::Effect::kRate) fail(*error);
-  if (!order.kind->lasts || !keeps_files()) leave_out_absent(fault);
+  if (!order.kind->lasts) leave_out_absent(fault);
   return fault;
 }
 
@@ -430,12 +422,12 @@ std::optional<std::vector<ActiveFault>> FaultsOnProcesses::faults_of_node(NodeId
     return faults_in(ask_node(node, "GET", "/v1/faults").as_array(), client_.directory().names());
   } catch (const Failure& failure) {
     const Code code = failure.error.code;
-    if (code != Code::kNodeDown && (code != Code::kConnectionRefused || !keeps_files())) throw;
+    if (code != Code::kNodeDown && code != Code::kConnectionRefused) throw;
     return std::nullopt;
   }
 }
 
-// A node's own answer replaces its files, because a node of an earlier release writes none.
+// A node's own answer replaces its files, which it may not have read yet.
 std::vector<ActiveFault> FaultsOnProcesses::list() {
   std::vector<ActiveFault> faults = SupervisedFaults::list();
   for (const NodeId node : client_.directory().members()) {

@@ -66,8 +66,8 @@ void admit_members(Client& client, const std::string& asked_for) {
   }
   for (const auto& [member, row] : seated) {
     // The directory of a node that has joined before is never replaced: that would lose its vote.
-    const auto generation = static_cast<std::uint32_t>(number_in(row, "generation"_opt));
-    if (generation != directory.generation(member) && !flag_in(row, "has_joined"_opt)) {
+    const auto generation = static_cast<std::uint32_t>(number_in(row, "generation"));
+    if (generation != directory.generation(member) && !flag_in(row, "has_joined")) {
       if (directory.member_named(node_name(member))) put_aside(client, member);
       make_member(directory, member, text_in(row, "name"), generation);
       perform(client, control::start_at_once, member, Start::kAsUsual);

@@ -44,10 +44,8 @@ std::chrono::milliseconds time_to_notice_heal(Client& client) {
   return std::chrono::milliseconds(interval * 5 / 2);
 }
 
-// A node of an older release has no such list.
 json::array problems_seen_by(Client& client, NodeId node) {
   const HttpAnswer answer = client.ask(node, "/v1/problems", std::chrono::seconds(2));
-  if (answer.status == 404) return {};
   const std::optional<json::value> problems = parse_json(answer.body);
   if (answer.status == 200 && problems && problems->is_array()) return problems->get_array();
   fail(Code::kNodeNotAvailable, client.directory().names().node(node) + " does not answer.", "");

@@ -143,9 +143,8 @@ std::string SupervisedCluster::last_log_line(NodeId member) const {
   return last_line(directory_.node_log(member));
 }
 
-// During a rolling upgrade, the supervisor still runs the older release.
 bool SupervisedCluster::takes_orders() const {
-  return directory_.supervised().value_or(RunningProcesses()).computers.has_value();
+  return directory_.supervised().has_value();
 }
 
 void SupervisedCluster::check_can_start(NodeId member) const {
@@ -213,13 +212,13 @@ control::Quorum SupervisedCluster::quorum() {
   quorum.is_dynamic = flag_in(row, "is_dynamic");
   quorum.is_settled = flag_in(row, "is_settled");
   quorum.is_led = flag_in(row, "quorum");
-  quorum.next_node = text_in(row, "next_node"_opt);
+  quorum.next_node = text_in(row, "next_node");
   for (const json::object& seat : quorum_members_in(row)) {
     const NodeId id = id_of_member(seat);
     quorum.seats.push_back({.id = id,
                             .votes = number_in(seat, "votes") != 0,
                             .is_present = flag_in(seat, "is_present"),
-                            .may_stop = flag_in(seat, "may_stop"_opt)});
+                            .may_stop = flag_in(seat, "may_stop")});
     if (text_in(seat, "name") != node_name(id)) quorum.names.name_node(id, text_in(seat, "name"));
   }
   return quorum;
@@ -249,7 +248,7 @@ Task<std::vector<control::NodeRow>> SupervisedCluster::nodes() {
     rows.push_back({id_of_member(node), state == "Up" || state == "Paused", state == "Paused",
                     state == "Joining", is_kept_out(node),
                     instance_of(number_in(node, "incarnation")),
-                    number_in(object_in(node, "drain"_opt), "task"_opt)});
+                    number_in(object_in(node, "drain"), "task")});
   }
   co_return rows;
 }
@@ -270,7 +269,7 @@ Task<std::vector<NodeId>> SupervisedCluster::hosts_of_unclustered_vms() {
 Task<control::VmRow> SupervisedCluster::vm(std::string name) {
   const json::object row = client_.get("/v1/vms/" + percent_encoded(name)).as_object();
   const std::string state = enum_name_in(row, "state");
-  co_return control::VmRow{text_in(row, "vm_id"_opt), number_in(row, "job_id"),
+  co_return control::VmRow{text_in(row, "vm_id"), number_in(row, "job_id"),
                            state == "TurnedOff" || state == "Saved" ? state : ""};
 }
 
@@ -278,7 +277,7 @@ Task<control::TaskRow> SupervisedCluster::task(TaskId id) {
   const json::object row =
       patient_poll(client_, "/v1/tasks/" + std::to_string(id), std::chrono::seconds(1)).as_object();
   co_return control::TaskRow{flag_in(row, "is_complete"),
-                             text_in(object_in(row, "error"), "message"_opt)};
+                             text_in(object_in(row, "error"), "message")};
 }
 
 Task<control::MigrationRow> SupervisedCluster::migration(std::string vm, TaskId job) {

@@ -30,8 +30,8 @@ VmFeed::VmFeed(ClusterDirectory directory, ClusterDescription description, std::
     fail(Code::kNodeNotAvailable, "The cluster is not running.",
          "Start it with: failsim up --detach");
   if (hosts_.empty()) {
-    fail(Code::kInvalidState, "No node reports on its guests. An older release may be running.",
-         "Restart the cluster: failsim down && failsim up --detach");
+    fail(Code::kInvalidState, "No node reports on its guests.",
+         "List the nodes: failsim node list");
   }
 }
 

@@ -39,10 +39,10 @@ struct Wanted {
         failsim::folded(text_in(event, "object")) == failsim::folded("vm/" + vm);
     const auto is_kind = [&event](const std::string& kind) {
       return kind == text_in(event, "kind") ||
-             std::ranges::any_of(array_in(event, "windows_event_ids"_opt),
+             std::ranges::any_of(array_in(event, "windows_event_ids"),
                                  [&kind](const json::value& id) { return plain(id) == kind; });
     };
-    return is_of_group && enum_value_in(event, "level"_opt) <= least_grave &&
+    return is_of_group && enum_value_in(event, "level") <= least_grave &&
            text_in(event, "time") >= not_before &&
            (object.empty() || matches_pattern(text_in(event, "object"), object)) &&
            (kinds.empty() || std::ranges::any_of(kinds, is_kind)) && condition.matches(event);
@@ -197,8 +197,6 @@ int print_event_log(Context& context, const Arguments& arguments, const Wanted& 
   for (json::value& entry : entries) {
     const std::string object = plain_in(object_in(entry.as_object(), "event"), "object");
     entry.as_object()["object"] = object;
-    // A node of an older release sends no message.
-    entry.as_object().emplace("message", plain(entry.at("meaning")));
   }
   print_list(context, {},
              {.columns = {"time", {"event_id", "id"}, "level", "object", "message"},

@@ -39,15 +39,12 @@ std::string forecast_sentence(const json::object& told) {
   const std::string reason = text_in(told, "not_converging");
   if (!flag_in(told, "succeeds")) {
     const std::uint64_t downtime = number_in(told, "downtime_ms");
-    const std::string failure =
-        text_in(told, "failure"_opt);  // An older node gives only the reason.
+    const std::string failure = text_in(told, "failure");
     return "The migration of " + route + " would be aborted after " +
            show_duration_ms(number_in(told, "total_ms")) +
            (downtime == 0 ? "" : ", with the guest paused for " + show_duration_ms(downtime)) +
-           ": " + (failure.empty() ? reason : failure) + "." +
-           (failure.empty() || reason.empty() || reason == failure
-                ? ""
-                : " It would not converge: " + reason + ".");
+           ": " + failure + "." +
+           (reason.empty() || reason == failure ? "" : " It would not converge: " + reason + ".");
   }
   return "The migration of " + route + " would take " +
          show_duration_ms(number_in(told, "total_ms")) + " and " +
@@ -80,12 +77,11 @@ std::string forecast_assumptions(const json::object& forecast) {
 std::vector<std::string> forecast_caveats(const json::object& forecast) {
   const auto listed = [&forecast](std::string_view key) {
     std::vector<std::string_view> items;
-    for (const json::value& item : array_in(forecast, optional_key(key)))
-      items.push_back(item.as_string());
+    for (const json::value& item : array_in(forecast, key)) items.push_back(item.as_string());
     return items.empty() ? "" : list_of(items);
   };
   std::vector<std::string> caveats;
-  if (const std::uint64_t others = number_in(forecast, "other_migrations"_opt); others != 0) {
+  if (const std::uint64_t others = number_in(forecast, "other_migrations"); others != 0) {
     caveats.push_back("It includes " + counted(others, "other migration") + " under way.");
   }
   if (const std::string limits = listed("close_limits"); !limits.empty()) {
@@ -106,8 +102,7 @@ int dry_run(Context& context, const std::string& vm, const json::object& body) {
   } else {
     const json::object& forecast = told.get_object();
     context.output().line(forecast_sentence(forecast));
-    // A node of an older release does not report its assumptions.
-    if (forecast.contains("link_basis")) context.output().line(forecast_assumptions(forecast));
+    context.output().line(forecast_assumptions(forecast));
     for (const std::string& caveat : forecast_caveats(forecast)) context.output().line(caveat);
   }
   return 0;
@@ -292,7 +287,7 @@ int cancel_migration(Context& context, const Arguments& arguments) {
   if (enum_value_in(migration, "result") != kResultCancelled) {
     fail(Code::kInvalidState,
          "The migration of " + vm + " was not canceled: it ended in " +
-             text_in(migration, "status"_opt) + ".",
+             text_in(migration, "status") + ".",
          "See: failsim migrate show " + shell_word(vm));
   }
   context.output().message(migration_sentence(migration));
@@ -302,7 +297,7 @@ int cancel_migration(Context& context, const Arguments& arguments) {
 std::string migration_outcome(const json::object& migration) {
   const bool is_under_way =
       !flag_in(migration, "is_complete") && enum_name_in(migration, "job_state") != "New";
-  return text_in(migration, "status"_opt) +
+  return text_in(migration, "status") +
          (is_under_way ? ", " + readable_in(migration, "migration_progress") : "");
 }
 
@@ -344,9 +339,8 @@ Columns migration_details(const json::object& migration) {
   for (const char* key :
        {"bytes_remaining", "not_converging", "throttle_percent", "downtime_cause", "forced_switch",
         "post_copy", "stalled_ms", "restarted_elsewhere", "is_vm_down"}) {
-    const bool is_set = flag_in(migration, optional_key(key)) ||
-                        number_in(migration, optional_key(key)) != 0 ||
-                        !text_in(migration, optional_key(key)).empty();
+    const bool is_set = flag_in(migration, key) || number_in(migration, key) != 0 ||
+                        !text_in(migration, key).empty();
     if (is_set) lines.emplace_back(key);
   }
   return lines;

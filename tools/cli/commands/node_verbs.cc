@@ -72,9 +72,8 @@ std::string state_and_power(const json::object& node) {
   return state;
 }
 
-// The nodes of older releases report no summary.
 std::string drain_summary(const json::object& node) {
-  return plain_in(object_in(node, "drain"_opt), "summary"_opt);
+  return plain_in(object_in(node, "drain"_opt), "summary");
 }
 
 Listing node_listing() {
@@ -102,12 +101,12 @@ Columns drain_details(const json::object& drain) {
   if (drain.empty()) return {};
   Columns columns = {Column("drain", "", drain_summary)};
   for (const char* key : {"moving", "queued"}) {
-    if (array_in(drain, optional_key(key)).empty()) continue;
+    if (array_in(drain, key).empty()) continue;
     columns.emplace_back(key, "", [key](const json::object& node) {
       return names_column(key).text(node.at("drain").as_object());
     });
   }
-  if (!is_null_in(drain, "failure"_opt)) {
+  if (!is_null_in(drain, "failure")) {
     columns.emplace_back("drain_failure", "", [](const json::object& node) {
       return plain(node.at("drain").at("failure"));
     });

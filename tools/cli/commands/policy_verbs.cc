@@ -35,7 +35,7 @@ int explain_placement(Context& context, const Arguments& arguments) {
                                         : "")});
   }
   context.output().table({"RANK", "NODE", "BECAUSE"}, rows);
-  if (!is_null_in(placement, "plan"_opt)) context.output().line(text_in(placement, "plan"_opt));
+  if (!is_null_in(placement, "plan")) context.output().line(text_in(placement, "plan"));
   return 0;
 }
 
@@ -97,7 +97,7 @@ int explain_group(Context& context, const Arguments& arguments) {
   for (const json::value& problem : problems.rows()) {
     context.output().line(plain(problem.at("summary")) + " " + plain(problem.at("cause")));
   }
-  const char* state = flag_in(vm, "waits_for_volume"_opt) ? "power_state" : "state";
+  const char* state = flag_in(vm, "waits_for_volume") ? "power_state" : "state";
   context.output().line(name + " is " + enum_name_in(vm, state) + " on " +
                         plain_in(vm, "owner_node") + ".");
   std::string list;

@@ -46,7 +46,7 @@ int set(Context& context, const Arguments& arguments) {
     const json::value written =
         context.client().write("PUT", target, {{"value", arguments.text("VALUE")}});
     show_property(context, written);
-    const std::string reason = text_in(written.as_object(), "no_meaning"_opt);
+    const std::string reason = text_in(written.as_object(), "no_meaning");
     if (!reason.empty())
       context.output().message("The value is stored but has no effect in failsim: " + reason + ".");
     const std::string stored = text_in(written.as_object(), "value");

@@ -21,7 +21,7 @@ std::string task_target(const Arguments& arguments) {
 
 std::string task_outcome(const json::object& task) {
   if (flag_in(task, "is_complete")) return std::string(outcome_word(plain_in(task, "result")));
-  const bool is_suspended = text_in(task, "migration_status"_opt) == "Suspended";
+  const bool is_suspended = text_in(task, "migration_status") == "Suspended";
   return (is_suspended ? "Suspended, " : "Running, ") + readable_in(task, "progress");
 }
 

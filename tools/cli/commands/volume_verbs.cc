@@ -7,9 +7,8 @@
 namespace failsim::cli {
 namespace {
 
-// The nodes of older releases report no health.
 bool is_pooled(const json::object& volume) {
-  return volume.contains("health") && !volume.at("health").is_null();
+  return !is_null_in(volume, "health");
 }
 
 std::string state_of_volume(const json::object& volume) {

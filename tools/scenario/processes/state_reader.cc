@@ -5,7 +5,6 @@
 #include <google/protobuf/util/json_util.h>
 
 #include "node/api/state_rows.h"
-#include "tools/backend/operations/store_dump.h"
 
 namespace failsim::cli {
 namespace {
@@ -29,15 +28,6 @@ bool StateReader::read_from(NodeId node) {
     target += "?since=" + std::to_string(state_->cluster().last_event()) + "&known=" + hash_;
   const HttpAnswer answer = client_.ask(node, target, time_limit());
   if (answer.transport != Transport::kAnswered) return false;
-  if (answer.status == 404) {
-    // The node runs an older release, which does not have the route.
-    const Recording database =
-        dump_store(client_.directory(), node, client_.directory().node(node));
-    state_ = std::make_shared<ClusterState>(ClusterState::from_rows(database.recovered().rows));
-    hash_.clear();
-    live_.clear();
-    return true;
-  }
   if (answer.status != 200) return false;
   pb::RowBatch batch;
   if (!google::protobuf::util::JsonStringToMessage(answer.body, &batch).ok()) {

@@ -21,7 +21,7 @@ namespace {
 
 [[noreturn]] void serve(const std::vector<std::string>& words) {
   if (words.size() == 1 && words[0] == "script") serve_script();
-  // During a rolling upgrade, the supervisor may be of a release that passes no limit.
+  // A line that is stored in authorized_keys may have no limit.
   const bool has_limit = words.size() == 7 && words[5] == "--sandbox-memory";
   const Result<std::uint64_t> memory =
       has_limit ? parse_count(words[6], 1, kMaximumSize) : cli::kDefaultSandboxMemory;

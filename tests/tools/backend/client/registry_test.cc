@@ -1,11 +1,15 @@
 #include "tools/backend/client/registry.h"
 
 #include <fstream>
+#include <functional>
 
+#include <boost/json/serialize.hpp>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
 #include "tests/temporary_directory.h"
+#include "tools/backend/client/client.h"
+#include "tools/backend/client/control.h"
 #include "tools/backend/client/directory.h"
 
 namespace failsim::cli {
@@ -69,6 +73,41 @@ TEST_F(RegistryTest, TheDirectoryOfAClusterKeepsWhatIsWrittenThere) {
   running.supervisor.start_ticks += 1;
   directory.write_processes(running);
   EXPECT_FALSE(directory.supervised().has_value());
+}
+
+TEST(OtherFormats, AClusterIsRefusedUntilItsSupervisorHasEnded) {
+  const TemporaryDirectory temporary;
+  const ClusterDirectory directory(temporary.path());
+  const ClusterDescription description{"lab", "127.70.1", 3, kDefaultNodeMemory};
+  directory.write_description(description);
+  const auto refusal = [&](const std::function<void()>& use) {
+    try {
+      use();
+    } catch (const Failure& failure) {
+      return failure.error.next;
+    }
+    return std::string();
+  };
+  const auto connect = [&] { const Client client(directory, description, {}); };
+  const auto publish = [&](const ProcessMark& supervisor) {
+    const json::object processes = {{"supervisor", to_json(supervisor)},
+                                    {"children", json::array()}};
+    replace_file(directory.processes_file(), json::serialize(processes));
+  };
+  ProcessMark supervisor = mark_of(::getpid()).value();
+  directory.write_processes({supervisor, {}});
+  EXPECT_EQ(refusal(connect), "");
+
+  publish(supervisor);
+  EXPECT_EQ(directory.processes().value().supervisor, supervisor);
+  const std::string advice = refusal(connect);
+  EXPECT_TRUE(advice.starts_with("Stop it and start it again: failsim down")) << advice;
+  EXPECT_EQ(refusal([&] { command_supervisor(directory, {{"command", "time"}}); }), advice);
+  EXPECT_NE(refusal([&] { command_supervisor(directory, {{"command", "down"}}); }), advice);
+
+  supervisor.start_ticks += 1;
+  publish(supervisor);
+  EXPECT_EQ(refusal(connect), "");
 }
 
 }  // namespace

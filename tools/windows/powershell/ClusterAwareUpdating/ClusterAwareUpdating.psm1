@@ -39,7 +39,7 @@ function Invoke-UpdateScript([Management.Automation.PSCmdlet] $Cmdlet, [string] 
 
 # Waits until Storage Spaces Direct has repaired its volumes. The lock of the run is renewed meanwhile.
 function Wait-StorageRepair([hashtable] $Run, [object] $Node, [string] $State) {
-    $repairing = @(Invoke-Api $Run.Connection GET volumes).Where({ $null -ne $_['repair_percent'] })
+    $repairing = @(Invoke-Api $Run.Connection GET volumes).Where({ $null -ne $_.repair_percent })
     for ($round = 0; $repairing; $round++) {
         if ($round % 60 -eq 0) { Set-RunNodeState $Run $Node $State }
         $repairing = @(Invoke-Api $Run.Connection GET repairs -Query @{ wait_ms = 1000 })

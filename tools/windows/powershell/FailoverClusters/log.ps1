@@ -41,11 +41,7 @@ function Get-ClusterLog {
                 throw (New-Refusal PSArgument ObjectNotFound "There is no folder '$Destination'.")
             }
             $connection = (Get-Origin $member).Connection
-            $log = Invoke-Api $connection GET nodes, $member.Name, cluster-log -Query $query -MayBeMissing
-            if (-not $log) {
-                $message = "The node that answers has no log of $member. Finish the upgrade of the cluster."
-                throw (New-Refusal ClusterObjectNotFound ObjectNotFound $message)
-            }
+            $log = Invoke-Api $connection GET nodes, $member.Name, cluster-log -Query $query
             $path = Join-Path $folder ([IO.Path]::GetFileName("${member}_cluster.log"))
             [IO.File]::WriteAllText($path, $log.text, [Text.Encoding]::Unicode)
             Get-Item -LiteralPath $path

@@ -23,7 +23,7 @@ function Get-ParameterOwner([object] $Object) {
     if ($origin.Row.type -notin $Constants.VmResourceTypes) {
         $owner = "resource/$($origin.Row.name)"
         foreach ($row in (Get-PropertyTable $origin.Connection $owner).get_Values()) {
-            if ($row['private_name']) { @{ Name = $row.private_name; Owner = $owner; Property = $row.name } }
+            if ($row.private_name) { @{ Name = $row.private_name; Owner = $owner; Property = $row.name } }
         }
         return
     }

@@ -27,8 +27,7 @@ function Add-ClusterResource {
         Invoke-OnCluster $PSCmdlet ClusterGroup -By Group {
             param([object] $role)
             $connection = Get-ConnectionOf $role
-            $body = @{ name = $Name; group = (Get-Origin $role).Row.name }
-            if ($ResourceType -ne 'Generic Application') { $body.type = $ResourceType }  # older nodes know no types
+            $body = @{ name = $Name; group = (Get-Origin $role).Row.name; type = $ResourceType }
             Invoke-Task $connection POST resources $body
             if ($SeparateMonitor) { Set-PropertyValue $connection "resource/$Name" SeparateMonitor 1 }
             Find-ClusterObject $connection ClusterResource $Name

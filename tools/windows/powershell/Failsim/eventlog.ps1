@@ -39,18 +39,8 @@ function ConvertTo-EventRecord([hashtable] $Entry, [object] $Node) {
     $record
 }
 
-# A node of an older release answers with fewer fields.
-function Add-MissingEntryField([hashtable] $Entry, [object] $Node) {
-    $Entry + @{
-        message = $Entry.meaning; computer = $Node.Name; provider_guid = [guid]::Empty; keywords = [long]::MinValue
-        data = @(); has_user_data = $false; like_windows = $false; task = @{ value = 0; name = '' }
-    }
-}
-
 function Get-EventRecord([object] $Node) {
-    $entries = @(foreach ($entry in @(Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log)) {
-            $entry.ContainsKey('record_id') ? $entry : (Add-MissingEntryField $entry $Node)
-        })
+    $entries = @(Invoke-Api (Get-ConnectionOf $Node) GET nodes, $Node.Name, event-log)
     $computer = $entries ? $entries[0].computer : $Node.Name
     # The entries of scripts are numbered in the gaps between the record IDs of the cluster's entries.
     $halfGap = 50

@@ -4,10 +4,7 @@ function Get-RecordClass([object] $Node, [string] $Name) {
     $connection = (Get-Origin $Node).Connection
     $connection.Members["record $Name"] ??=
         (Get-Model $connection).Where({ $_['record']?.name -eq $Name }) | ForEach-Object { $_.record }
-    if ($class = $connection.Members["record $Name"]) { return $class }
-    $connection.Model = $null  # The next call may reach a node that has been upgraded.
-    $reason = "The node that answers is too old for the class $Name. Finish the upgrade of the cluster."
-    throw (New-Refusal ERROR_NOT_SUPPORTED InvalidOperation $reason)
+    $connection.Members["record $Name"]
 }
 
 # Returns the given parameters as field -> value. $Values maps each parameter to its field.

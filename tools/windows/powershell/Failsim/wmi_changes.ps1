@@ -36,7 +36,7 @@ function Invoke-ShutdownMethod([object] $Node, [string] $Method, [Collections.ID
 # Returns method -> the names of its parameters.
 function Get-WmiMethodTable([hashtable] $Connection, [string] $Class) {
     $methods = $Class -eq 'Win32_OperatingSystem' ? $ShutdownMethods.Clone() : @{}
-    foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class -and $_['parameters'] })) {
+    foreach ($declared in (Get-Model $Connection).Where({ $_.wmi -eq $Class })) {
         foreach ($method in $declared.parameters.GetEnumerator()) { $methods[$method.Key] = $method.Value }
     }
     $methods

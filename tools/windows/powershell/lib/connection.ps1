@@ -219,7 +219,7 @@ function Update-Endpoint([hashtable] $Connection) {
     $current = $children.Where({ $_.name -in $serving -and -not $_['is_frozen'] })
     if ($current) { $children = $current }
     foreach ($node in (ConvertFrom-Answer $endpoints).nodes) {
-        $defaultName = $node['id'] ? "node-$($node.id)" : $node.name
+        $defaultName = "node-$($node.id)"
         if ($env:COMPUTERNAME -eq $defaultName) { Set-ComputerName $node.name }
         $unfrozen = $children.Where({ $_.name -eq $defaultName -and $_.name -like 'node-*' -and -not $_['is_frozen'] })
         foreach ($child in $unfrozen) {

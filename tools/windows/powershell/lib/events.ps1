@@ -5,7 +5,7 @@
 function Get-NodeTime([object] $Object, [switch] $ForEvents) {
     $clock = (Read-Table (Get-Origin $Object).Connection clock {
             param([hashtable] $connection)
-            $row = (Read-Computer $connection)['clock'] ?? (Invoke-Api $connection GET time)
+            $row = (Read-Computer $connection).clock
             @{ name = 'now'; ahead = [DateTimeOffset] $row.time - [DateTimeOffset]::Now; advanced = $row.advanced_ms }
         }).now
     ([DateTimeOffset]::Now + $clock.ahead).AddMilliseconds($ForEvents ? 0 : -$clock.advanced)

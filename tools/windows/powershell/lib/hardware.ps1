@@ -90,14 +90,9 @@ function Format-PassiveField([Collections.IDictionary] $Values) {
     $pairs ? @{ settings = $pairs -join '|' } : @{}
 }
 
-# Returns the field of a request that refuses it unless these passive settings still have these values. During a rolling
-# upgrade, the cluster does not know that field yet.
-function Get-ExpectedField([object] $Object, [Collections.IDictionary] $Values) {
-    if (-not $Values.Count) { return @{} }
-    $level = Invoke-Api (Get-Origin $Object).Connection GET property -Query @{
-        object = 'cluster'; name = 'ClusterFunctionalLevel'
-    }
-    $level.value -lt 13 ? @{} : @{ expected_settings = (Format-PassiveField $Values).settings }
+# Returns the field of a request that refuses it unless these passive settings still have these values.
+function Get-ExpectedField([Collections.IDictionary] $Values) {
+    $Values.Count ? @{ expected_settings = (Format-PassiveField $Values).settings } : @{}
 }
 
 # Changes passive settings of a VM whose new values depend on the present ones. $Edit gets the hardware, and returns the
@@ -106,7 +101,7 @@ function Update-PassiveSetting([object] $Machine, [scriptblock] $Edit, [hashtabl
     Invoke-UntilUncontended {
         (Get-Origin $Machine).Connection.Cache.Clear()
         $expected, $wanted = & $Edit (Get-Hardware $Machine)
-        $request = $Body + (Get-ExpectedField $Machine $expected)
+        $request = $Body + (Get-ExpectedField $expected)
         $request.settings = @($Body['settings']; (Format-PassiveField $wanted)['settings']) -ne $null -join '|'
         Invoke-Hardware $Machine set $request
     }
@@ -117,7 +112,7 @@ function Get-PassiveField([object] $Object, [string] $Kind, [Collections.IDictio
     $passive = [ordered] @{}
     foreach ($found in Get-ModelProperty (Get-Origin $Object).Connection $Kind) {
         $name = $found.Property.cmdlet
-        if ($found.Property['is_passive'] -and $name -in $Values.Keys -and $null -ne $Values[$name]) {
+        if ($found.Property.is_passive -and $name -in $Values.Keys -and $null -ne $Values[$name]) {
             $passive[$name] = $Values[$name]
         }
     }

@@ -31,7 +31,7 @@ function Get-ModelProperty([hashtable] $Connection, [string] $Kind) {
     foreach ($class in (Get-Model $Connection).Where({ $_.cmdlet -eq $Kind })) {
         foreach ($property in $class.properties) {
             # The names become code.
-            $names = "$($property.cmdlet) $($property.name) $($property['enumeration']?['name']) $($property['stored'])"
+            $names = "$($property.cmdlet) $($property.name) $($property['enumeration']?['name']) $($property.stored)"
             if ($names -match '^\w+ \w+ \w* \w*\z') { @{ Class = $class.name; Property = $property } }
         }
     }
@@ -45,7 +45,7 @@ function Get-ModelMember([hashtable] $Connection, [string] $KindName) {
         $row = $kind['Parts'] ? '$Origins.GetOrCreateValue($this).Entry' :
             $found.Class -eq 'hardware' ? '(Get-Hardware $this)' : '(Get-Row $this)'
         $texts = , (Format-Getter $property $Connection.Model $Types[$KindName].Namespace $row)
-        if ($kind.Owner -and $property['stored']) {
+        if ($kind.Owner -and $property.stored) {
             $converted = $property.type -eq 'enumeration' ?
                 "(`$value -as `$Types['$($property.enumeration.name)']) ?? `$value" : '$value'
             $texts += "param([object] `$value) Set-Setting `$this '$($property.stored)' ($converted)"

@@ -28,21 +28,9 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
     (Test-ClusterName $Connection $name -AsLastSeen) ? (Read-Agreed $Connection status).leader : "$name"
 }
 
-# Returns the answer of GET /v1/computers, which needs no quorum. During a rolling upgrade, a node may lack the route.
+# Returns the answer of GET /v1/computers, which needs no quorum.
 function Read-Computer([hashtable] $Connection, [switch] $WithNodes) {
-    $answer = Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{}) -MayBeMissing
-    $answer ??= @{
-        cluster   = (Invoke-Api $Connection GET status).cluster
-        settings  = @{ RestartAlwaysWaits = 1; ShutdownProtectsQuorum = 1; ClusterNewVms = 1 }
-        computers = @(foreach ($node in Invoke-Api $Connection GET nodes) {
-                $isOn = $node.state.name -ne 'Down'
-                @{
-                    name = $node.name; id = $node.id; node = $node; booted = $null; is_changing = $false
-                    state = $isOn ? 'On' : 'Off'; service = $isOn ? 'Running' : 'Stopped'
-                    answers_ping = $isOn; is_unreachable = $false
-                }
-            })
-    }
+    $answer = Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{})
     $Connection.Settings = $answer.settings
     $answer
 }

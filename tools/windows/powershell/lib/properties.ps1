@@ -13,7 +13,7 @@ function Get-PropertyTable([hashtable] $Connection, [string] $Owner) {
 function Get-PropertyValue([hashtable] $Connection, [string] $Owner, [string] $Name) {
     $row = (Get-PropertyTable $Connection $Owner)[$Name]
     if ($row.type -eq 'MULTI_SZ') { return , $row.value.Split(';', [StringSplitOptions]::RemoveEmptyEntries) }
-    if ($row['unit'] -eq 'Unix time') {
+    if ($row.unit -eq 'Unix time') {
         return [long] $row.value ? [datetime]::UnixEpoch.AddSeconds($row.value) : [datetime]::MinValue
     }
     $row.value -as $PropertyTypes[$row.type]

@@ -17,7 +17,7 @@ function Assert-Detached([psobject] $Disk) {
 
 function Set-VirtualDiskSetting([object] $Node, [string] $Path, [Collections.IDictionary] $Values,
     [Collections.IDictionary] $Expected = @{}) {
-    $body = (Format-PassiveField $Values) + (Get-ExpectedField $Node $Expected)
+    $body = (Format-PassiveField $Values) + (Get-ExpectedField $Expected)
     Invoke-AsHyperV { Invoke-Task (Get-Origin $Node).Connection POST disks, $Path, set $body }
 }
 
