@@ -59,7 +59,7 @@ void show_ready(Context& context, const json::object& endpoints, bool goes_on) {
     context.output().message("WinRM is at " + text_in(winrm, "endpoint") + " for user " +
                              text_in(winrm, "user") + "; the password is in " +
                              text_in(winrm, "file") + ".");
-    const std::string lack = text_in(winrm, "no_scripts"_opt);
+    const std::string lack = text_in(winrm, "no_scripts");
     if (!lack.empty()) context.output().message("Only single cmdlets are supported. " + lack);
   }
   const ClusterDirectory directory(text_in(endpoints, "directory"));
