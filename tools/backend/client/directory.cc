@@ -232,10 +232,11 @@ std::optional<RunningProcesses> ClusterDirectory::supervised() const {
 void ClusterDirectory::require_same_formats() const {
   const std::optional<RunningProcesses> running = supervised();
   if (!running || !running->has_other_format) return;
-  const std::string option = " --dir " + shell_word(path_.string());
+  const std::string path = shell_word(path_.string());
   fail(Code::kInvalidState,
        "The cluster is still running under another release of failsim, which has other formats.",
-       "Stop it and start it again: failsim down" + option + " && failsim up --detach" + option);
+       "Stop it and start it again: failsim down --dir " + path + " && failsim up --detach --dir " +
+           path);
 }
 
 std::string ClusterDirectory::token() const {
