@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 5
 steps:
   - do: node add node-6

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 129608123699089
 nodes: 3
 settings: {LogElectionTimeout: 800, MaximumParallelMigrations: 2, SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-2
 settings: {SameSubnetThreshold: 40}
@@ -11,7 +11,7 @@ steps:
   - pause: 500ms
   - fault: link-cut all<->all class=control for=8s
     label: no control
-  - expect: not cluster.quorum
+  - expect: count(node(*).quorum) == 0
     within: 3s
   - do: vm control web CANCEL_MIGRATION
   - expect: answer.return_value == 997

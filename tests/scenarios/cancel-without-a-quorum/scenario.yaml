@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-3
 settings: {SameSubnetThreshold: 40}
@@ -11,7 +11,7 @@ steps:
   - pause: 500ms
   - fault: link-cut all<->all class=control for=8s
     label: no control
-  - expect: not cluster.quorum
+  - expect: count(node(*).quorum) == 0
     within: 3s
   - do: migrate cancel web
     refused: ERROR_IO_PENDING

@@ -1,5 +1,5 @@
-failsim: 1
-seed: 239412528671493
+failsim: 2
+seed: 11
 nodes: 3
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}
 vms:
@@ -16,7 +16,10 @@ steps:
     do: node add node-4
     answer: any
   - at: 17s
-    do: node start node-1 --force-quorum
+    do: node kill node-1
+    answer: any
+  - at: 17s
+    do: node start node-1 --force-quorum --no-wait
     answer: any
   - at: 17s
     fault: disk-slow node-1 min=118ms max=249ms for=2s

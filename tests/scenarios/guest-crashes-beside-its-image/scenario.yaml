@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 833692344248
 nodes: 5
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

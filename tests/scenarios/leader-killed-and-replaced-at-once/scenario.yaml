@@ -1,7 +1,6 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-3
-pace: quick
 vms:
   web: {memory: 16MiB, owner: node-3}
 steps:

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 70337774756446
 nodes: 5
 settings: {CrossSiteDelay: 500, CrossSiteThreshold: 4, SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 network: {delay: 5ms..40ms, loss: 5%, duplicate: 2%}
 vms:

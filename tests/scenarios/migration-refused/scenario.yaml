@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 vms:
   web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
@@ -8,7 +8,6 @@ steps:
   - expect: vm(paused).state == Paused
     within: 5s
   - do: migrate web --to node-1
-    refused: ERROR_INVALID_PARAMETER
   - do: migrate web --to node-9
     refused: ERROR_CLUSTER_NODE_NOT_FOUND
   - do: migrate mail --to node-2

@@ -1,5 +1,5 @@
-failsim: 1
-seed: 27
+failsim: 2
+seed: 37
 nodes: 3
 settings: {DynamicQuorum: 0, Profile: 2019, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 vms:

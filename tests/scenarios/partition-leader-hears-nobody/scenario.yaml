@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 5
 leader: node-1
 settings: {ClusSvcRegroupPruningTimeout: 1}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 vms:
   web: {memory: 16MiB, owner: node-3, dirty-rate: 1MiB/s, working-set: 4MiB}

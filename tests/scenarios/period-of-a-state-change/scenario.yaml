@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 vms:
   web: {memory: 64MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 8MiB}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 90389714068725
 nodes: 3
 node-memory: 1544MiB

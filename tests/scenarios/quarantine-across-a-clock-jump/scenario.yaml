@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 119366387692087
 nodes: 1
 settings: {Profile: 2019, QuarantineDuration: 10, SameSubnetDelay: 250, SameSubnetThreshold: 3}

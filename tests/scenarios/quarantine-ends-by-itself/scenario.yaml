@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 4
 steps:
   - do: property set cluster QuarantineThreshold 1
@@ -11,7 +11,7 @@ steps:
     within: 10s
   - do: node kill node-4
   - pause: 3s
-  - do: node start node-4
+  - do: node start node-4 --no-wait
   - hold: node(node-4).state == Down
     for: 5s
   - do: time advance 1h

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 4
 settings: {DynamicQuorum: 1}
 vms:
@@ -15,5 +15,5 @@ steps:
     within: 15s
   - expect: property(node/node-4/DynamicWeight).value == 1
     within: 15s
-  - hold: cluster.quorum and vm(web).boot == 1
+  - hold: count(node(*).quorum) > 0 and vm(web).boot == 1
     for: 4s

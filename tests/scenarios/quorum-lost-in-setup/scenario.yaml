@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-3
 prepare-rate: 16MiB/s  # Setup lasts a second in virtual time

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-3
 steps:

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 200666047969496
 nodes: 1
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}
@@ -13,5 +13,5 @@ steps:
     do: vm set vm-3 --clustered off
     answer: any
   - at: 17s
-    do: node restart node-1
+    do: node restart node-1 --force
     answer: any

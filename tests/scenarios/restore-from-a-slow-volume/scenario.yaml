@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 166164655737725
 nodes: 1
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

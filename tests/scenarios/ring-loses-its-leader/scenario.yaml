@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 70
 virtual-only: true
 vms:
@@ -10,4 +10,4 @@ steps:
   - fault: freeze leader for=3s
   - hold: node(node-40).state != Down and vm(web).owner == node-40
     for: 5s
-  - expect: cluster.quorum and vm(web).executing
+  - expect: count(node(*).quorum) > 0 and vm(web).executing

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 70
 virtual-only: true
 steps:

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 leader: node-1
 settings: {SiteCount: 2, CrossSiteDelay: 500, CrossSiteThreshold: 12}

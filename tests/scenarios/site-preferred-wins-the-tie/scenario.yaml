@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 4
 settings: {SiteCount: 2, CrossSiteDelay: 250, CrossSiteThreshold: 4, DynamicQuorum: 1}
 vms:

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 5
 virtual-only: true
 left-broken: [node-1, node-3]

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 vms:
   dc: {memory: 16MiB, dirty-rate: 1MiB/s, working-set: 4MiB, owner: node-1, start: false}

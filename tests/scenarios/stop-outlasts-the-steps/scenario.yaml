@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 37523438360829
 nodes: 2
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}
@@ -8,5 +8,5 @@ vms:
 virtual-only: true
 steps:
   - at: 7s
-    do: node stop node-1
+    do: node stop node-1 --force
     answer: any

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 188057879085020
 nodes: 3
 node-memory: 1544MiB
@@ -6,7 +6,6 @@ settings: {MaximumParallelMigrations: 3, SameSubnetDelay: 250, SameSubnetThresho
 network: {delay: 200us..27ms, loss: 0.9%, duplicate: 1.7%, rate: 552MiB/s}
 guest-quantum: 20ms
 compact-every: 200
-pace: quick
 vms:
   vm-1: {memory: 1536KiB, dirty-rate: 384KiB/s, working-set: 384KiB, pattern: sequential, fill: zero, owner: node-3}
   vm-2: {memory: 1MiB, dirty-rate: 2MiB/s, working-set: 512KiB, pattern: sequential, fill: zero}
@@ -211,6 +210,8 @@ steps:
   - at: 6459ms
     do: migrate vm-2 --bandwidth 26624KiB/s --downtime-limit 427ms --max-rounds 9 --to node-1 --verify before-resume
     answer: any
+  - expect: group(shop).owner == node-3
+    within: 5s
 reactions:
   - when: node(node-3).state == Up
     after: 1ms

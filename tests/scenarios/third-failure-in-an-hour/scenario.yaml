@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 4
 vms:
   web: {memory: 64MiB, owner: node-4, dirty-rate: 1MiB/s}
@@ -16,7 +16,7 @@ steps:
     within: 10s
   - do: node kill node-4
   - pause: 3s
-  - do: node start node-4
+  - do: node start node-4 --no-wait
   - hold: node(node-4).state == Down
     for: 10s
   - expect: property(node/node-4/StatusInformation).value == 2

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 165016590442548
 nodes: 3
 node-memory: 1032MiB
@@ -7,7 +7,6 @@ network: {delay: 200us..23ms, rate: 226MiB/s}
 disk: {sync: 100us..10ms}
 guest-quantum: 20ms
 compact-every: 25
-pace: quick
 vms:
   vm-1: {memory: 1MiB, dirty-rate: 384KiB/s, working-set: 1MiB, pattern: sequential}
 writers: 1

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 1
 vms:
   web: {memory: 384MiB, working-set: 192MiB, modelled: true, start: false}

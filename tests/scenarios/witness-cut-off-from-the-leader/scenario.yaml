@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 2
 settings: {DynamicQuorum: 1}
 vms:

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 155512836223282
 nodes: 3
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 219943722060408
 nodes: 5
 settings: {LogElectionTimeout: 1500, SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 67864774825837
 nodes: 7
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

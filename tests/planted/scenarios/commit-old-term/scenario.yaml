@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 141312112568404
 nodes: 3
 leader: node-2

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 vms:
   vm-1: {memory: 1MiB, owner: node-1}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 248885145743295
 nodes: 3
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 6}

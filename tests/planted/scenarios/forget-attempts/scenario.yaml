@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 230328072403162
 nodes: 2
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 60124006973842
 nodes: 5
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

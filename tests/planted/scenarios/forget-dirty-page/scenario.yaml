@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 61731890879508
 nodes: 4
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 4
 recovery: 0s
 plant: forget-quarantine

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 280800327474326
 nodes: 3
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 6}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 133710003962988
 nodes: 2
 settings: {Profile: 2012R2, SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 3
 settings: {DynamicQuorum: 1}
 plant: keep-vote-away

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 177302272945135
 nodes: 3
 leader: node-1

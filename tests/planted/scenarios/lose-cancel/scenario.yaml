@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 194355987474163
 nodes: 3
 leader: node-1

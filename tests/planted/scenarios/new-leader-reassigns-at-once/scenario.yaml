@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 139505102380515
 nodes: 3
 leader: node-1

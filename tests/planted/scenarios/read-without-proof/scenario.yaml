@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 13
 nodes: 3
 leader: node-1

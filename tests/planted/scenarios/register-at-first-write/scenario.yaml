@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 2295561331572
 nodes: 1
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 244360237837183
 nodes: 2
 settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}

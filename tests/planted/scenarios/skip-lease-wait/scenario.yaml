@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 201641682864111
 nodes: 4
 leader: node-4

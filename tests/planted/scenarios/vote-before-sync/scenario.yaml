@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 seed: 245189303317561
 nodes: 3
 leader: node-3

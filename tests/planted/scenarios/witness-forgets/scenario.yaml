@@ -1,4 +1,4 @@
-failsim: 1
+failsim: 2
 nodes: 2
 recovery: 0s
 plant: witness-forgets
