@@ -162,7 +162,7 @@ TEST_F(Namespaces, AScenarioPlaysOnThem) {
   EXPECT_EQ(run("down").exit, 0);
   cli::make_directories(base_ / "played");
   cli::replace_file(base_ / "played" / "README.md", "A leader is cut off.\n");
-  cli::replace_file(base_ / "played" / "scenario.yaml", R"(failsim: 1
+  cli::replace_file(base_ / "played" / "scenario.yaml", R"(failsim: 2
 nodes: 3
 vms:
   web: {memory: 32MiB, working-set: 8MiB, owner: node-1}

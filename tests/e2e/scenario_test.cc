@@ -7,7 +7,7 @@
 namespace failsim::test {
 namespace {
 
-constexpr const char* kKilledOwner = R"(failsim: 1
+constexpr const char* kKilledOwner = R"(failsim: 2
 nodes: 3
 vms:
   web: {memory: 32MiB, working-set: 8MiB, owner: node-1}
@@ -73,7 +73,7 @@ steps:
 
 TEST_F(ScenarioOnProcesses, ARunThatDoesNotEndInTimeSaysSo) {
   const Outcome played =
-      play("failsim: 1\nnodes: 3\nsteps:\n  - pause: 300s\nrecovery: 0s\n", "--timeout 5s");
+      play("failsim: 2\nnodes: 3\nsteps:\n  - pause: 300s\nrecovery: 0s\n", "--timeout 5s");
   EXPECT_EQ(played.exit, 124) << played.out << played.err;
   EXPECT_NE(played.out.find("timeout"), std::string::npos) << played.out;
 }

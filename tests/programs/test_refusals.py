@@ -59,6 +59,6 @@ def test_nothing_over_http_starts_a_program(cluster, service, tmp_path):
 
 
 def test_a_scenario_cannot_start_a_program(tmp_path):
-    (tmp_path / "scenario.yaml").write_text("failsim: 1\nvms: {db: {}}\nsteps:\n  - do: guest run db -- true\n")
+    (tmp_path / "scenario.yaml").write_text("failsim: 2\nvms: {db: {}}\nsteps:\n  - do: guest run db -- true\n")
     done = subprocess.run(["failsim", "scenario", "run", tmp_path, "--on", "processes"], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode != 0 and "scenario.yaml:4" in done.stderr + done.stdout

@@ -55,7 +55,11 @@ int record(Context& context, const Arguments& arguments) {
   auto recorded =
       scenario::record_session(session_of(context.directory()), begin_of(context, arguments));
   if (!recorded) fail(recorded.error());
-  const RecordedSession session = recorded.take();
+  RecordedSession session = recorded.take();
+  for (const std::string& idle : explore::remove_idle_faults(session.scenario)) {
+    session.remarks.push_back("The fault \"" + idle +
+                              "\" hits nothing in the simulation, and is left out.");
+  }
   const auto tried = explore::write_tried(
       folder, session.scenario, readme_of(session.scenario, description, session.remarks));
   if (!tried) fail(tried.error());

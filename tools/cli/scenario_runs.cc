@@ -155,6 +155,13 @@ json::object lost(const Scenario& run, const ChildEnd& end, milliseconds timeout
   return explained_result(run, outcome);
 }
 
+json::object with_advice(const Scenario& run, json::object result) {
+  if (!run.names_version_1 || !result.contains("cause")) return result;
+  const std::string before = result.contains("note") ? text_in(result, "note") + "\n  " : "";
+  result["note"] = before + scenario::advice_for_version_1(run.file);
+  return result;
+}
+
 }  // namespace
 
 void run_scenarios(const std::vector<Scenario>& scenarios, bool on_processes,
@@ -178,9 +185,9 @@ void run_scenarios(const std::vector<Scenario>& scenarios, bool on_processes,
         if (end.failure) {
           failure = end.failure;
         } else if (end.result) {
-          add(*end.result);
+          add(with_advice(*played[i], *end.result));
         } else if (end.timed_out || !on_processes) {
-          add(lost(*played[i], end, timeout));
+          add(with_advice(*played[i], lost(*played[i], end, timeout)));
         } else {  // no member runs there: it is the runner that failed
           failure = unexpected("the process that ran " + played[i]->name + " " + end.how);
         }

@@ -25,6 +25,7 @@ add_library(scenario STATIC
   new_folder.cc
   outcome.cc
   own_names.cc
+  pinned_events.cc
   reader.cc
   request_text.cc
   requests.cc

@@ -30,8 +30,19 @@ ActionPlan plan_of(const Action& action) {
   return plan;
 }
 
+ObjectName moved_object(const Action& action) {
+  return {action.verb == "migrate" ? ObjectKind::kVm : ObjectKind::kGroup, action.words.at(0)};
+}
+
 std::string destination_of(const Action& action) {
   return action.verb == "migrate" || action.verb == "group move" ? action.option("--to") : "";
+}
+
+bool is_on_node(const ClusterState& state, const ObjectName& object, const std::string& node) {
+  const pb::Vm* group = state.group(state.vm_name(object.name));
+  if (group == nullptr || group->owner() != state.names().find_node(node)) return false;
+  return object.kind == ObjectKind::kGroup ||
+         (!group->only_group() && state.open_migration(*group) == nullptr);
 }
 
 }  // namespace failsim::scenario

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "cluster/property/property_table.h"
+#include "cluster/state/cluster_state.h"
+#include "cluster/state/object_name.h"
 #include "tools/scenario/action.h"
 
 namespace failsim::scenario {
@@ -25,5 +27,9 @@ ActionPlan plan_of(const Action& action);
 // Returns the target node of `migrate` or `group move`, or an empty string. The command line
 // reports success without a request if the group is already on that node.
 std::string destination_of(const Action& action);
+// Returns the VM or group of an action that has a destination.
+ObjectName moved_object(const Action& action);
+// Returns true if the VM or group is on this node, and is not being migrated.
+bool is_on_node(const ClusterState& state, const ObjectName& object, const std::string& node);
 
 }  // namespace failsim::scenario

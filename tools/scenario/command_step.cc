@@ -136,8 +136,7 @@ bool take_command_name(std::vector<std::string>& words, std::string_view name) {
 
 }  // namespace
 
-Result<Effect> parse_command(const std::string& text, std::size_t& at,
-                             const ClusterNames& names) {
+Result<Effect> parse_command(const std::string& text, std::size_t& at, const ClusterNames& names) {
   Result<Action> action = parse_action(text, &at);
   if (action) {
     Do done{action.take(), Do::Answer::kAccepted, ""};

@@ -10,6 +10,7 @@
 #include "tools/base/file_text.h"
 #include "tools/scenario/lead_up.h"
 #include "tools/scenario/lint.h"
+#include "tools/scenario/pinned_events.h"
 #include "tools/scenario/yaml.h"
 
 namespace failsim::scenario {
@@ -88,7 +89,11 @@ Loaded read_scenario(const std::string& file, const std::string& yaml, const std
   Reading reading = read_yaml(yaml, fs::absolute(file).parent_path().string(), imported);
   Loaded loaded;
   for (const Problem& problem : reading.problems) loaded.problems.push_back(to_line(file, problem));
-  if (!reading.scenario) return loaded;
+  const auto advise = [&] {
+    if (reading.names_version_1) loaded.problems.push_back(advice_for_version_1(file));
+    return loaded;
+  };
+  if (!reading.scenario) return advise();
   Scenario& scenario = *reading.scenario;
   scenario.file = file;
   scenario.name = pins_events(file) ? fs::absolute(file).parent_path().filename().string()
@@ -105,8 +110,15 @@ Loaded read_scenario(const std::string& file, const std::string& yaml, const std
   if (!scenario.given_name.empty()) scenario.name = scenario.given_name;
   if (!scenario.description.empty())
     scenario.sentence = scenario.description.substr(0, scenario.description.find('\n'));
-  if (loaded.problems.empty()) loaded.scenario = std::move(scenario);
+  if (!loaded.problems.empty()) return advise();
+  loaded.scenario = std::move(scenario);
   return loaded;
+}
+
+std::string advice_for_version_1(const std::string& file) {
+  return file +
+         ": failsim: 1 is read as failsim: 2. CHANGELOG.md lists the differences and their "
+         "upgrade steps.";
 }
 
 bool pins_events(const std::string& file) {
@@ -127,18 +139,14 @@ std::optional<std::string> check_events(const std::string& file, Outcome& outcom
     outcome.add("events", path.string() + ": The file cannot be read. Check its permissions.");
     return std::nullopt;
   }
-  const std::vector<std::string> expected = lines_of(*text);
-  for (std::size_t i = 0; i < std::max(expected.size(), outcome.events.size()); ++i) {
-    const std::string wanted = i < expected.size() ? expected[i] : "the end";
-    const std::string happened = i < outcome.events.size() ? outcome.events[i] : "the end";
-    if (wanted == happened) continue;
-    outcome.add("events", path.string() + ":" + std::to_string(i + 1) + ":1: Expected " + wanted +
-                              ", but got " + happened +
-                              ". Look at the difference with --rewrite and git diff.");
-    for (std::size_t line = i - std::min(i, kLeadUpLines); line < i; ++line) {
-      outcome.lead_up.push_back(outcome.events[line]);
-    }
-    break;
+  const auto difference = first_event_difference(lines_of(*text), outcome);
+  if (!difference) return std::nullopt;
+  outcome.add("events", path.string() + ":" + std::to_string(difference->line + 1) +
+                            ":1: " + difference->text +
+                            " Look at the difference with --rewrite and git diff.");
+  const std::size_t end = difference->event;
+  for (std::size_t event = end - std::min(end, kLeadUpLines); event < end; ++event) {
+    outcome.lead_up.push_back(outcome.events[event]);
   }
   return std::nullopt;
 }

@@ -31,6 +31,9 @@ Loaded load(const std::string& file, const Import& imported = {});
 Loaded read_scenario(const std::string& file, const std::string& yaml, const std::string& readme,
                      const Import& imported = {});
 
+// Returns the line that follows any failure of a file that begins with `failsim: 1`.
+std::string advice_for_version_1(const std::string& file);
+
 // Whether events.expected beside it belongs to this file: only a scenario.yaml has a folder to
 // itself.
 bool pins_events(const std::string& file);

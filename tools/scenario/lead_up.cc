@@ -9,7 +9,7 @@ namespace failsim::scenario {
 
 void LeadUp::add(Duration at, const Effect& effect) {
   if (const auto* done = std::get_if<Do>(&effect)) {
-    entries_.push_back({at, "do: " + action_text(done->action, kLatestVersion)});
+    entries_.push_back({at, "do: " + action_text(done->action)});
   } else if (const auto* inject = std::get_if<Inject>(&effect)) {
     entries_.push_back({at, "fault: " + fault::to_text(inject->order)});
   } else if (const auto* heal = std::get_if<Heal>(&effect)) {

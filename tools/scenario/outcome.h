@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,7 @@ struct Outcome {
   // "crash" (a process ended by itself), "facts" (what happened is not known), "timeout".
   std::vector<invariants::Violation> violations;
   std::vector<std::string> events;  // as pinned: one line each, without number and time
+  std::set<std::string> event_objects;  // The objects of `events`, such as "vm/web".
   // The last steps and events before the first violation, one line each; empty if the run passed.
   std::vector<std::string> lead_up;
   std::map<std::string, std::uint64_t> evaluations;  // of each invariant

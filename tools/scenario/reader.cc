@@ -496,12 +496,12 @@ void Reader::read_scenario(const YAML::Node& node) {
   read_steps_and_reactions(root, names, problems_);
   read_end(root);
   use_own_names_in_setup(scenario_, names);
-  root.finish({"failsim",       "seed",     "nodes",       "leader",        "node-memory",
-               "settings",      "network",  "disk",        "guest-quantum", "prepare-rate",
-               "compact-every", "vms",         "writers",       "steps",
-               "reactions",     "recovery", "left-broken", "virtual-only",  "plant",
-               "profile",       "witness",  "sites",       "networks", "name", "description", "import",
-               "realistic"});
+  root.finish({"failsim",       "seed",        "nodes",        "leader",        "node-memory",
+               "settings",      "network",     "disk",         "guest-quantum", "prepare-rate",
+               "compact-every", "vms",         "writers",      "steps",         "reactions",
+               "recovery",      "left-broken", "virtual-only", "plant",         "profile",
+               "witness",       "sites",       "networks",     "name",          "description",
+               "import",        "realistic"});
 }
 
 Reading Reader::read(std::string_view text) {
@@ -512,8 +512,9 @@ Reading Reader::read(std::string_view text) {
   if (decoded.problem) return {std::nullopt, {*decoded.problem}};
   std::vector<Problem> problems = read_document(
       decoded.text, "scenario", problems_, [this](const YAML::Node& root) { read_scenario(root); });
-  if (!problems.empty()) return {std::nullopt, std::move(problems)};
-  return {std::move(scenario_), {}};
+  const bool names_version_1 = scenario_.names_version_1;
+  if (!problems.empty()) return {std::nullopt, std::move(problems), names_version_1};
+  return {std::move(scenario_), {}, names_version_1};
 }
 
 }  // namespace

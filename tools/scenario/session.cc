@@ -11,6 +11,8 @@
 #include "cluster/apply/apply.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
+#include "tools/scenario/action_plan.h"
+#include "tools/scenario/fault_text.h"
 #include "tools/scenario/field.h"
 #include "tools/scenario/own_names.h"
 #include "tools/scenario/request_text.h"
@@ -75,13 +77,20 @@ bool names(const fault::Order& order, const std::string& node) {
   return has(order.on.from) || (order.on.is_link && has(order.on.to));
 }
 
-// The cluster refuses a migration to the owner node, but a step reports it as a success.
-void accept_migrations_to_owner(Scenario& scenario) {
-  for (Step& step : scenario.steps) {
-    auto* done = std::get_if<Do>(&step.effect);
-    if (done == nullptr || done->action.verb != "migrate") continue;
-    if (done->code == code_name(Code::kInvalidParameter)) done->answer = Do::Answer::kAny;
-  }
+// A scenario never reports a power failure to the other nodes, but a session does so by default.
+bool is_reported_power_failure(const fault::Order& order) {
+  return fault_to_inject(order) != order;
+}
+
+// The cluster refuses a move to the owner node, but the command of a step succeeds.
+bool is_at_destination(const Action& action, const ClusterState& state) {
+  const std::string destination = destination_of(action);
+  return !destination.empty() && is_on_node(state, moved_object(action), destination);
+}
+
+// The step does not wait, because the node may need the later steps to come Up.
+Do start_step(std::vector<std::string> nodes) {
+  return {{"node start", std::move(nodes), {{"--no-wait", ""}}}, Do::Answer::kAccepted, ""};
 }
 
 class Recorder {
@@ -221,7 +230,6 @@ Result<RecordedSession> Recorder::record() {
                  "Record from an earlier time, or do something first."};
   }
   end();
-  accept_migrations_to_owner(recorded_.scenario);
   return std::move(recorded_);
 }
 
@@ -308,7 +316,7 @@ void Recorder::take_request(const pb::Command& command, Index index) {
   Do done{*action, Do::Answer::kAccepted, ""};
   use_own_names(done.action, before.names());
   const auto code = static_cast<Code>(applied.reply->code());
-  if (code != Code::kOk) {
+  if (code != Code::kOk && !is_at_destination(done.action, before)) {
     done.answer = Do::Answer::kRefused;
     done.code = code_name(code);
   }
@@ -335,6 +343,14 @@ void Recorder::take_note(const pb::Request::NoteFault& note) {
     has_failpoint_ = has_failpoint_ || told.order.kind->place == fault::Place::kPoint;
     if (!injected_.insert(note.fault()).second) return;  // told by every node that performs it
     Inject inject{told.order, label(note.fault())};
+    if (told.order.kind->effect == fault::Effect::kPowerOff &&
+        is_reported_power_failure(told.order)) {
+      inject.order.kind = fault::find_kind("kill");  // It has the same parameters.
+    } else if (is_reported_power_failure(told.order)) {
+      remark("The fault \"" + note.order() +
+             "\" was reported to the other nodes at once. In the scenario, they notice only the "
+             "missed heartbeats.");
+    }
     // A lease that was renewed.
     const std::int64_t lasted = told.ends - told.begins;
     if (lasted > inject.order.lease && lasted < fault::kMaximumLease) {
@@ -368,8 +384,7 @@ void Recorder::heal_consequence(const Told& consequence) {
     return add_step(Heal{""});
   }
   if (consequence.order.kind->effect == fault::Effect::kKill) {
-    return add_step(
-        Do{{"node start", consequence.order.on.from.names, {}}, Do::Answer::kAccepted, ""});
+    return add_step(start_step(consequence.order.on.from.names));
   }
   remark("A failpoint caused the fault \"" + fault::to_text(consequence.order) +
          "\", which was healed early. In the scenario, the fault lasts until it expires.");
@@ -426,7 +441,7 @@ void Recorder::take_joined(const pb::Command::NodeJoined& joined) {
   const std::string name = state_.names().node(joined.node());
   // Back before anybody had taken it for dead.
   if (!was_killed) add_step(Do{{"node kill", {name}, {}}, Do::Answer::kAccepted, ""});
-  add_step(Do{{"node start", {name}, {}}, Do::Answer::kAccepted, ""});
+  add_step(start_step({name}));
   down_.erase(joined.node());
 }
 
@@ -490,8 +505,7 @@ void Recorder::end() {
   const auto expect = [this](const std::string& text, std::int64_t took) {
     Step step;
     const Duration within = std::max(kOutcomeWithin, 2 * took / kSecond * kSecond);
-    step.effect =
-        Expect{parse_condition(text, nullptr, state_.names()).take(), within};
+    step.effect = Expect{parse_condition(text, nullptr, state_.names()).take(), within};
     recorded_.scenario.steps.push_back(std::move(step));
   };
   for (const auto& [id, number] : tasks_) {

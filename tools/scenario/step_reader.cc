@@ -270,8 +270,8 @@ std::vector<Step> read_steps(const YAML::Node& node, const ClusterNames& names,
   return steps;
 }
 
-std::vector<Reaction> read_reactions(const YAML::Node& node,
-                                     const ClusterNames& names, Problems& problems) {
+std::vector<Reaction> read_reactions(const YAML::Node& node, const ClusterNames& names,
+                                     Problems& problems) {
   StepReader reader(names, problems);
   std::vector<Reaction> reactions;
   read_list(node, "The reactions", problems, [&](const YAML::Node& item) {

@@ -16,6 +16,7 @@ namespace failsim::scenario {
 struct Reading {
   std::optional<Scenario> scenario;
   std::vector<Problem> problems;
+  bool names_version_1 = false;  // This is known even if there is no scenario.
 };
 // The key `import` is relative to `folder`, and is refused without one. `imported` is the option
 // --import.

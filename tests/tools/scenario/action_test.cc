@@ -31,7 +31,7 @@ bool leaves_cluster_alone(const std::string& path) {
 // Without its arguments, most commands have some problem.
 std::string problem_of_step(const std::string& command) {
   std::size_t at = 0;
-  const Result<Effect> step = parse_command(command, at, kLatestVersion);
+  const Result<Effect> step = parse_command(command, at);
   return step ? "" : step.error().message;
 }
 
@@ -112,15 +112,15 @@ TEST(Actions, ReadBackAsTheyAreWritten) {
   }
 }
 
-Action of_version_2(std::string_view text) {
-  const auto action = parse_action(text, nullptr, Version::k2);
+Action valid_action(std::string_view text) {
+  const auto action = parse_action(text);
   EXPECT_TRUE(action.ok()) << text << ": " << action.error().message;
   return action.ok() ? action.value() : Action();
 }
 
-TEST(Actions, AreQuotedAsInAShellInVersion2) {
+TEST(Actions, AreQuotedAsInAShell) {
   const auto value = [](const std::string& typed) {
-    return of_version_2("property set cluster Description " + typed).words.at(2);
+    return valid_action("property set cluster Description " + typed).words.at(2);
   };
   EXPECT_EQ(value("'a;b'"), "a;b");
   EXPECT_EQ(value(R"('say "hi"')"), "say \"hi\"");
@@ -128,24 +128,22 @@ TEST(Actions, AreQuotedAsInAShellInVersion2) {
   EXPECT_EQ(value(R"(two\ words'!')"), "two words!");
   EXPECT_EQ(value("''"), "");
   EXPECT_EQ(value("-- --dashes"), "--dashes");
-  EXPECT_FALSE(parse_action("vm start it's", nullptr, Version::k2).ok());
-  EXPECT_EQ(parse_action("vm start it's").value().words.at(0), "it's");
+  EXPECT_FALSE(parse_action("vm start it's").ok());
 }
 
-TEST(Actions, AcceptInVersion2WhatVersion1Rejects) {
+TEST(Actions, AcceptTheFormsOfTheCommandLine) {
   for (const char* text :
        {"node stop node-1 --force", "node start node-1 --clear-quarantine", "group lock web",
         "group unlock web", "group owners web --preferred node-1", "vm start web db", "node add",
         "migrate web --to node-2 --no-wait", "failsim vm pause web", "down", "up --detach"}) {
-    EXPECT_TRUE(parse_action(text, nullptr, Version::k2).ok()) << text;
-    EXPECT_FALSE(parse_action(text, nullptr, Version::k1).ok()) << text;
+    EXPECT_TRUE(parse_action(text).ok()) << text;
   }
   for (const char* text : {"group move a b", "down --purge", "migrate web --check", "failsim"}) {
-    EXPECT_FALSE(parse_action(text, nullptr, Version::k2).ok()) << text;
+    EXPECT_FALSE(parse_action(text).ok()) << text;
   }
 }
 
-TEST(Actions, ReadBackWhateverTheirTextsContainInVersion2) {
+TEST(Actions, ReadBackWhateverTheirTextsContain) {
   std::mt19937_64 random(1);
   const auto any_text = [&random] {
     constexpr std::string_view kLetters = "a-- '\"\\;=$\t\n";
@@ -157,7 +155,7 @@ TEST(Actions, ReadBackWhateverTheirTextsContainInVersion2) {
     for (const Action& action :
          {Action{"property set", {any_text(), any_text(), any_text()}, {}},
           Action{"group owners", {any_text()}, {{"--possible", any_text()}}}}) {
-      ASSERT_EQ(of_version_2(action_text(action, Version::k2)), action);
+      ASSERT_EQ(valid_action(action_text(action)), action);
     }
   }
 }
@@ -183,7 +181,7 @@ TEST(Actions, AreRefusedWithThePlaceAndTheNearestWord) {
   expect_refused("migrate web --to node-2 --wait", 24, "never waits");
   expect_refused("migrate web --to node-2 --bandwidth fast", 36, "--bandwidth");
   expect_refused("vm create web --pattern unifrom", 24, "Did you mean \"uniform\"?");
-  expect_refused("vm start web db", 13, "does not take the extra argument \"db\"");
+  expect_refused("group move a b", 13, "does not take the extra argument \"b\"");
   expect_refused("task cancel web", 12, "job(web)");
   expect_refused("vm start \"web", 0, "quote");
 }

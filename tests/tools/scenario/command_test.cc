@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 using test::Outcome;
 
 constexpr const char* kHead =
-    "failsim: 1\nvms:\n"
+    "failsim: 2\nvms:\n"
     "  web: {memory: 4MiB, owner: node-1, dirty-rate: 512KiB/s, working-set: 1MiB}\n"
     "recovery: 0s\nsteps:\n";
 
@@ -119,6 +119,21 @@ TEST_F(ScenarioCommand, PinsTheEventsAndShowsTheFirstDifference) {
   EXPECT_EQ((changed.out + changed.err).find("safety"), std::string::npos);
   EXPECT_NE(changed.err.find("events.expected:1:1: Expected something else"), std::string::npos)
       << changed.err;
+}
+
+TEST_F(ScenarioCommand, NamesTheChangelogOnlyWhenAFileOfVersion1Fails) {
+  for (const auto& [text, exit] : {std::pair("nodes: 2\nsteps: [do: node stop node-1]", 1),
+                                   {"pace: plain", 64},
+                                   {"steps: [expect: group(db).exists]", 64},
+                                   {"nodes: 2\nsteps: [do: node stop node-1 --force]", 0}}) {
+    for (const std::string version : {"1", "2"}) {
+      write("s.yaml", "failsim: " + version + "\n" + text + "\n");
+      const Outcome outcome = run_in_root({"run", "s.yaml"});
+      EXPECT_EQ(outcome.exit, exit) << text;
+      EXPECT_EQ(outcome.err.find("CHANGELOG.md") != std::string::npos, version == "1" && exit != 0)
+          << outcome.err;
+    }
+  }
 }
 
 TEST_F(ScenarioCommand, ALoneFileHasItsOwnNameAndNoExpectedEvents) {

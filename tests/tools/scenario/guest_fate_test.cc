@@ -64,11 +64,9 @@ TEST(LostGuest, IsReportedByEveryMigrationThatEndedBeforeTheClusterKnew) {
   const std::string cancel = "- pause: 50ms\n- do: migrate cancel web\n";
   const std::string crash = kTransfer + ("- fault: guest-crash web\n" + cancel);
   const std::string migrated_again = crash + "- do: migrate web --to node-3\n" + cancel;
-  for (const std::string pace : {"pace: quick\n", "pace: plain\n"}) {
-    expect_restart(crash, pace);
-    expect_restart(migrated_again, pace);
-    expect_restart(kTransfer + ("- fault: power-off node-1 for=1m\n" + cancel), pace);
-  }
+  expect_restart(crash);
+  expect_restart(migrated_again);
+  expect_restart(kTransfer + ("- fault: power-off node-1 for=1m\n" + cancel));
 }
 
 TEST(LostGuest, IsReportedWhenAnotherOutageBeginsBeforeItsRestart) {

@@ -25,7 +25,7 @@ TEST(Index, IsWhatThePageSays) {
 
 TEST(Index, NamesAThemeByWhatIsRarest) {
   const auto scenario = [](const std::string& name, const std::string& steps) {
-    Scenario read = *read_yaml("failsim: 1\nvms: {web: }\nsteps:\n" + steps).scenario;
+    Scenario read = *read_yaml("failsim: 2\nvms: {web: }\nsteps:\n" + steps).scenario;
     read.name = name;
     read.sentence = "It shows a | b.";
     return read;

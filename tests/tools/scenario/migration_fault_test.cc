@@ -249,7 +249,7 @@ TEST(SuspendedMigration, LeavesTheNamesOfItsCommandsToVms) {
   for (const char* line :
        {"migrate suspend", "migrate resume --to node-2", "migrate suspend web --to node-2",
         "migrate break --fault 'kill target'", "migrate web suspend"}) {
-    EXPECT_EQ(parse_action(line, nullptr, Version::k2).value().verb, "migrate") << line;
+    EXPECT_EQ(parse_action(line).value().verb, "migrate") << line;
   }
   EXPECT_EQ(parse_action("migrate suspend suspend").value().verb, "migrate suspend");
 }

@@ -32,8 +32,8 @@ TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
   run_vm("web", 1);
   for (const pb::Request& request : requests_for_optional_parts(state(), "web")) ask(request);
   wait_for_task(migrate("web", 2).task());
-  const VirtualObserver cluster(world(), Version::k2);
-  const View view(cluster, Version::k2);
+  const VirtualObserver cluster(world());
+  const View view(cluster);
   const Look look = view.values();
   const model::Snapshot snapshot{*cluster.state()};
   std::size_t compared = 0;
@@ -49,7 +49,7 @@ TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
     EXPECT_EQ(look(subject, subject == "cluster" ? "" : key, std::string(field.name)), value)
         << operand;
     if (!value) continue;
-    const auto condition = parse_condition(operand + " == '" + *value + "'", nullptr, Version::k2);
+    const auto condition = parse_condition(operand + " == '" + *value + "'");
     ASSERT_TRUE(condition) << operand << ": " << condition.error().message;
     EXPECT_TRUE(holds(condition.value(), look)) << operand;
     ++compared;
@@ -57,11 +57,11 @@ TEST_F(ModelFields, HaveTheSameValueInASimulationAndInJson) {
   EXPECT_GT(compared, 100u);
 }
 
-TEST(ModelFieldNames, ThatAreNewNeedVersion2) {
+TEST(ModelFieldNames, ComeFromTheObjectModel) {
   EXPECT_TRUE(parse_condition("vm(web).owner == node-1"));
-  EXPECT_FALSE(parse_condition("vm(web).owner_node == node-1"));
-  EXPECT_TRUE(parse_condition("vm(web).owner_node == group(web).owner", nullptr, Version::k2));
-  EXPECT_FALSE(parse_condition("volume(fast).state == Running", nullptr, Version::k2));
+  EXPECT_TRUE(parse_condition("vm(web).owner_node == node-1"));
+  EXPECT_TRUE(parse_condition("vm(web).owner_node == group(web).owner"));
+  EXPECT_FALSE(parse_condition("volume(fast).state == Running"));
 }
 
 }  // namespace

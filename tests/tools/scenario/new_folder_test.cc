@@ -42,7 +42,7 @@ class NewFolder : public testing::Test {
   NewFolder() {
     content_.readme = "A VM is paused.\n";
     content_.scenario = read_yaml(
-                            "failsim: 1\nvms:\n  web: {memory: 16MiB, owner: node-1, "
+                            "failsim: 2\nvms:\n  web: {memory: 16MiB, owner: node-1, "
                             "working-set: 4MiB}\nsteps:\n  - do: vm pause web\n")
                             .scenario.value();
     content_.events = {"one", "two"};

@@ -41,8 +41,6 @@ const char kLoaded[] =
     "  web: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n"
     "  db: {memory: 35MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}\n";
 
-const std::string kQuick = std::string("pace: quick\n") + kVms;
-
 const char kSites[] = "settings: {SiteCount: 2, CrossSiteDelay: 250, CrossSiteThreshold: 3}\n";
 const char kSiteIsCutOff[] = "- pause: 5s\n- fault: isolate site-2\n- pause: 3s\n";
 
@@ -428,17 +426,17 @@ const std::vector<Row>& rows() {
       {"cluster", "GuestWaitThreshold", "2000", "10000",
        "- do: property set cluster PauseVmsWithoutStorage 1\n"
        "- fault: volume-stall for=20s\n- pause: 5s\n",
-       "not vm(web).executing", "vm(web).executing", kQuick},
+       "not vm(web).executing", "vm(web).executing", kVms},
       {"cluster", "PauseVmsWithoutStorage", "0", "1",
        "- fault: volume-stall for=20s\n- pause: 5s\n", "vm(web).executing", "not vm(web).executing",
-       kQuick},
+       kVms},
       {"cluster", "HardwareNeedsHost", "0", "1",
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: freeze node-1 for=20s\n- do: adapter add web\n  answer: any\n- pause: 7s\n",
-       "answer.code == ERROR_SUCCESS", "answer.code != ERROR_SUCCESS", kQuick},
+       "answer.code == ERROR_SUCCESS", "answer.code != ERROR_SUCCESS", kVms},
       {"cluster", "EvictionProtectsRoles", "1", "0",
        "- do: node evict node-1\n  answer: any\n- pause: 5s\n", "vm(web).owner == node-1",
-       "vm(web).owner != node-1 and vm(web).boot == 2 and not node(node-1).exists", kQuick},
+       "vm(web).owner != node-1 and vm(web).boot == 2 and not node(node-1).exists", kVms},
       {"cluster", "ReportDeadComputers", "1", "0",
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: kill node-1 for=60s\n- pause: 5s\n",
@@ -527,7 +525,7 @@ std::string yaml_of(const Row& row, const std::string& value, const std::string&
   } else {
     steps.replace(place, 3, set);
   }
-  return "failsim: 1\nnodes: 3\nleader: node-3\nrecovery: 0s\n" +
+  return "failsim: 2\nnodes: 3\nleader: node-3\nrecovery: 0s\n" +
          (row.head.empty() ? std::string(kVms) : row.head) + "steps:\n" + steps +
          "- expect: " + expected + "\n";
 }
@@ -557,7 +555,7 @@ INSTANTIATE_TEST_SUITE_P(Of, PropertyEffects, testing::ValuesIn(rows()), test_na
 // The counts of sites and networks, which are set at birth too, have scenarios.
 TEST(PropertyEffects, SiteLatencySlowsOnlyWhatCrossesSites) {
   const auto migration = [](const std::string& latency, const std::string& to, const char* result) {
-    expect_passes("failsim: 1\nnodes: 3\nleader: node-3\nsettings: {SiteCount: 2, SiteLatency: " +
+    expect_passes("failsim: 2\nnodes: 3\nleader: node-3\nsettings: {SiteCount: 2, SiteLatency: " +
                   latency + "}\n" + kVms + "steps:\n- do: migrate web --to " + to +
                   "\n- pause: 300ms\n- expect: migration(web).result == " + result + "\n");
   };

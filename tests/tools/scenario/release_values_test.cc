@@ -13,7 +13,7 @@ namespace {
 class ReleaseValues : public testing::TestWithParam<bool> {
  protected:
   static void expect_after(const std::string& steps, const char* with, const char* without) {
-    const std::string yaml = std::string("failsim: 1\nnodes: 3\nleader: node-3\nrecovery: 0s\n") +
+    const std::string yaml = std::string("failsim: 2\nnodes: 3\nleader: node-3\nrecovery: 0s\n") +
                              (GetParam() ? "settings: {ValuesLikeWindows: 1}\n" : "") +
                              "steps:\n- do: group create shop --owner node-1\n"
                              "- do: resource add disk --group shop --type \"Physical Disk\"\n"

@@ -93,7 +93,7 @@ TEST_F(SessionStory, OfAMigrationAndADeadNodeGoesTheSameWay) {
   EXPECT_TRUE(step(session, 0).starts_with("vm create web")) << step(session, 0);
   EXPECT_EQ(step(session, 1), "migrate web --to node-2");
   EXPECT_EQ(step(session, 2), "node kill node-2");
-  EXPECT_EQ(step(session, 3), "node start node-2");
+  EXPECT_EQ(step(session, 3), "node start node-2 --no-wait");
   EXPECT_EQ(step(session, 4), "property set cluster SameSubnetThreshold 5");
   EXPECT_EQ(step(session, 5), "task(1).result == Success");
   EXPECT_EQ(step(session, 6), "task(2).result == Success");
@@ -110,7 +110,7 @@ TEST_F(SessionStory, AFaultOfALinkDoesNotExplainADeadProcess) {
 
   const RecordedSession session = record();
   EXPECT_EQ(step(session, 2), "node kill node-2");
-  EXPECT_EQ(step(session, 3), "node start node-2");
+  EXPECT_EQ(step(session, 3), "node start node-2 --no-wait");
   expect_passes(session);
 }
 
@@ -125,7 +125,7 @@ TEST_F(SessionStory, ALaterFreezeDoesNotExplainARestart) {
 
   const RecordedSession session = record();
   EXPECT_EQ(step(session, 1), "node kill " + node_name(node));
-  EXPECT_EQ(step(session, 2), "node start " + node_name(node));
+  EXPECT_EQ(step(session, 2), "node start " + node_name(node) + " --no-wait");
   expect_passes(session);
 }
 
@@ -165,10 +165,8 @@ TEST_F(SessionStory, KeepsTheMomentOfAFaultInAMigration) {
   expect_passes(session);
 }
 
-TEST_F(SessionStory, UsesVersion2ForATextThatVersion1CannotQuote) {
+TEST_F(SessionStory, QuotesATextWithQuotesAndLineBreaks) {
   run_vm("web", 1);
-  EXPECT_NE(migrate("web", 1).code(), 0u);
-  EXPECT_EQ(record().scenario.version, Version::k1);
   const Action quoted{"property set", {"cluster", "Description", "a \"b\"\nc"}, {}};
   EXPECT_EQ(ask(request_of(quoted, 3, nullptr).take()).code(), 0u);
 
@@ -181,12 +179,32 @@ TEST_F(SessionStory, UsesVersion2ForATextThatVersion1CannotQuote) {
 
 TEST_F(SessionStory, KeepsWhatWasRefused) {
   run_vm("web", 1);
+  EXPECT_NE(ask(request_of({"vm start", {"web"}, {}}, 3, nullptr).take()).code(), 0u);
+  const RecordedSession session = record();
+  EXPECT_EQ(step(session, 1), "vm start web");
+  const Do& done = std::get<Do>(session.scenario.steps[1].effect);
+  EXPECT_EQ(done.answer, Do::Answer::kRefused);
+  EXPECT_EQ(done.code, "VM_E_VM_RUNNING");
+  expect_passes(session);
+}
+
+TEST_F(SessionStory, ExpectsAMigrationToTheOwnerToSucceed) {
+  run_vm("web", 1);
   EXPECT_NE(migrate("web", 1).code(), 0u);
   const RecordedSession session = record();
   EXPECT_EQ(step(session, 1), "migrate web --to node-1");
-  const Do& done = std::get<Do>(session.scenario.steps[1].effect);
-  EXPECT_EQ(done.answer, Do::Answer::kRefused);
-  EXPECT_EQ(done.code, "ERROR_INVALID_PARAMETER");
+  EXPECT_EQ(std::get<Do>(session.scenario.steps[1].effect).answer, Do::Answer::kAccepted);
+  expect_passes(session);
+}
+
+TEST_F(SessionStory, WritesAReportedPowerFailureAsAKill) {
+  run_vm("web", 1);
+  inject("power-off node-1 for=60s");
+  wait("it is restarted", [this] {
+    return leader() != kNoNode && owner("web") != 1 && executes("web", owner("web"));
+  });
+  const RecordedSession session = record();
+  EXPECT_TRUE(step(session, 1).starts_with("kill node-1")) << step(session, 1);
   expect_passes(session);
 }
 

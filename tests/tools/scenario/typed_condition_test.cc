@@ -1,4 +1,4 @@
-// The conditions of version 2: types, bits, counts, events, and comparisons of two operands.
+// Conditions with types, bits, counts, events, and comparisons of two operands.
 #include <map>
 #include <random>
 
@@ -12,7 +12,7 @@ namespace failsim::scenario {
 namespace {
 
 Result<Condition> parse_typed(std::string_view text) {
-  return parse_condition(text, nullptr, Version::k2);
+  return parse_condition(text);
 }
 
 bool is_true(std::string_view text) {

@@ -12,7 +12,7 @@ namespace failsim::scenario {
 namespace {
 
 constexpr const char* kTwoNodes =
-    "failsim: 1\nvms:\n"
+    "failsim: 2\nvms:\n"
     "  web: {memory: 4MiB, owner: node-1, dirty-rate: 512KiB/s, working-set: 1MiB}\n";
 
 Scenario parsed(const std::string& text) {
@@ -92,9 +92,8 @@ steps:
 
 TEST(ScenarioKeys, ThatCannotTakeEffectAreReported) {
   const std::string steps = "steps:\n  - pause: 1s\n";
-  EXPECT_TRUE(parsed("pace: plain\nleft-broken: [node-3]\n" + steps).warnings.empty());
+  EXPECT_TRUE(parsed("left-broken: [node-3]\n" + steps).warnings.empty());
   EXPECT_EQ(parsed("recovery: 0s\nleft-broken: [node-3]\n" + steps).warnings.size(), 1u);
-  EXPECT_EQ(parsed("pace: plain\nnodes: 65\nvirtual-only: true\n" + steps).warnings.size(), 1u);
   EXPECT_EQ(read_yaml("failsim: 2\nguest-quantum: 0s\n" + steps).problems.size(), 1u);
 }
 

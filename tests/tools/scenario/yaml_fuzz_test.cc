@@ -53,7 +53,7 @@ TEST(ScenarioFuzz, HoldsForRandomChanges) {
   change_at_random(example());
 }
 
-TEST(ScenarioFuzz, HoldsForRandomChangesOfVersion1) {
+TEST(ScenarioFuzz, HoldsForRandomChangesOfABundledScenario) {
   change_at_random(content_of(FAILSIM_SOURCE_DIR
                               "/tests/scenarios/leader-killed-whenever-a-vm-moves/scenario.yaml"));
 }

@@ -10,7 +10,7 @@ namespace failsim::scenario {
 namespace {
 
 // Everything there is, each with a value that is not its default.
-constexpr const char* kEverything = R"(failsim: 1
+constexpr const char* kEverything = R"(failsim: 2
 seed: 7
 nodes: 5
 leader: node-3
@@ -123,7 +123,7 @@ TEST(ScenarioFile, ReadsTheExampleOfTheReadme) {
 }
 
 TEST(ScenarioFile, AVmWithOnlyDefaultsIsWrittenToo) {
-  const Scenario again = read(to_yaml(read("failsim: 1\nvms:\n  web:\n  db: {memory: 1GiB}\n")));
+  const Scenario again = read(to_yaml(read("failsim: 2\nvms:\n  web:\n  db: {memory: 1GiB}\n")));
   ASSERT_EQ(again.vms.size(), 2u);
   EXPECT_EQ(again.vms[0].name, "web");
 }
@@ -138,34 +138,34 @@ void expect_yaml_problem(const std::string& text, const std::string& line) {
 }
 
 void expect_step_problem(const std::string& step, const std::string& line) {
-  expect_yaml_problem("failsim: 1\nsteps:\n  - " + step + "\n", line);
+  expect_yaml_problem("failsim: 2\nsteps:\n  - " + step + "\n", line);
 }
 
 TEST(ScenarioFile, TellsWhereItIsWrong) {
   expect_yaml_problem("", "s.yaml:1:1: A scenario has to be a mapping.");
   expect_yaml_problem("nodes: 3\n", "s.yaml:1:1: The version of the language is missing.");
   expect_yaml_problem("failsim: 3\n", "s.yaml:1:10: The scenario is for version 3");
-  expect_yaml_problem("failsim: 1\nnode: 3\n",
+  expect_yaml_problem("failsim: 2\nnode: 3\n",
                       "s.yaml:2:1: The key \"node\" is unknown. Did you mean");
-  expect_yaml_problem("failsim: 1\nnodes: 0\n", "s.yaml:2:8: nodes: ");
-  expect_yaml_problem("failsim: 1\nnodes: 3\nnodes: 4\n",
+  expect_yaml_problem("failsim: 2\nnodes: 0\n", "s.yaml:2:8: nodes: ");
+  expect_yaml_problem("failsim: 2\nnodes: 3\nnodes: 4\n",
                       "s.yaml:3:1: The key \"nodes\" is given twice");
-  expect_yaml_problem("failsim: 1\nnodes: [3\n", "s.yaml:3:1: This is not YAML");
-  expect_yaml_problem("failsim: 1\nsettings: {SameSubnetDelai: 1}\n",
+  expect_yaml_problem("failsim: 2\nnodes: [3\n", "s.yaml:3:1: This is not YAML");
+  expect_yaml_problem("failsim: 2\nsettings: {SameSubnetDelai: 1}\n",
                       "s.yaml:2:12: The cluster has no property \"SameSubnetDelai\". Did you mean "
                       "\"SameSubnetDelay\"?");
-  expect_yaml_problem("failsim: 1\nsettings: {SameSubnetDelay: 1}\n", "s.yaml:2:29: ");
-  expect_yaml_problem("failsim: 1\nnetwork: {loss: 200%}\n", "s.yaml:2:17: loss: ");
-  expect_yaml_problem("failsim: 1\nnetwork: {delay: 5ms..1ms}\n", "s.yaml:2:18: delay: ");
-  expect_yaml_problem("failsim: 1\nvms:\n  web: {memry: 64MiB}\n",
+  expect_yaml_problem("failsim: 2\nsettings: {SameSubnetDelay: 1}\n", "s.yaml:2:29: ");
+  expect_yaml_problem("failsim: 2\nnetwork: {loss: 200%}\n", "s.yaml:2:17: loss: ");
+  expect_yaml_problem("failsim: 2\nnetwork: {delay: 5ms..1ms}\n", "s.yaml:2:18: delay: ");
+  expect_yaml_problem("failsim: 2\nvms:\n  web: {memry: 64MiB}\n",
                       "s.yaml:3:9: The key \"memry\" is unknown. Did you mean \"memory\"?");
-  expect_yaml_problem("failsim: 1\nvms:\n  web: {memory: 5KiB}\n", "s.yaml:3:3: ");
-  expect_yaml_problem("failsim: 1\nsteps: 5\n", "s.yaml:2:8: The steps have to be a list.");
+  expect_yaml_problem("failsim: 2\nvms:\n  web: {memory: 5KiB}\n", "s.yaml:3:3: ");
+  expect_yaml_problem("failsim: 2\nsteps: 5\n", "s.yaml:2:8: The steps have to be a list.");
 }
 
 TEST(ScenarioFile, AMappingMayTakeWhatAnotherSays) {
   const Reading reading = read_yaml(
-      "failsim: 1\nnodes: 3\nvms:\n"
+      "failsim: 2\nnodes: 3\nvms:\n"
       "  web: &small {memory: 16MiB, owner: node-1, working-set: 4MiB}\n"
       "  db: {<<: *small, owner: node-2}\n");
   ASSERT_TRUE(reading.scenario.has_value());
@@ -193,9 +193,9 @@ TEST(ScenarioFile, IsTheSameHoweverItWasSaved) {
 }
 
 TEST(ScenarioFile, NamesWhatNobodySees) {
-  expect_yaml_problem("failsim: 1\nnodes: 3\n---\nnodes: 5\n",
+  expect_yaml_problem("failsim: 2\nnodes: 3\n---\nnodes: 5\n",
                       "s.yaml:4:1: A second document begins here");
-  expect_yaml_problem("failsim: 1\n\xC2\xA0nodes: 3\n", "s.yaml:2:1: There is a no-break space");
+  expect_yaml_problem("failsim: 2\n\xC2\xA0nodes: 3\n", "s.yaml:2:1: There is a no-break space");
 }
 
 TEST(ScenarioFile, TellsWhichStepIsWrong) {
@@ -220,7 +220,7 @@ TEST(ScenarioFile, TellsWhichStepIsWrong) {
 
 // yaml-cpp never leaves a comma where a document begins.
 TEST(ScenarioFile, ThatCannotBeginIsRefused) {
-  for (const char* text : {",", "{},", "[]\n,", "failsim: 1\n---\n,"}) {
+  for (const char* text : {",", "{},", "[]\n,", "failsim: 2\n---\n,"}) {
     const Reading reading = read_yaml(text);
     ASSERT_FALSE(reading.problems.empty()) << text;
     EXPECT_NE(reading.problems.front().text.find("This is not YAML"), std::string::npos) << text;
@@ -229,7 +229,7 @@ TEST(ScenarioFile, ThatCannotBeginIsRefused) {
 
 TEST(ScenarioFile, TellsEverythingThatIsWrongAtOnce) {
   const Reading reading =
-      read_yaml("failsim: 1\nnodes: many\nsteps:\n  - do: nothing\n  - pause: 1 fortnight\n");
+      read_yaml("failsim: 2\nnodes: many\nsteps:\n  - do: nothing\n  - pause: 1 fortnight\n");
   EXPECT_EQ(reading.problems.size(), 3u);
 }
 

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <sstream>
 #include <string_view>
 #include <system_error>
@@ -84,6 +85,24 @@ std::string readme_of(const Minimised& smallest, const Failure& failure) {
   return text;
 }
 
+scenario::Outcome try_in_child(const scenario::Scenario& scenario) {
+  Worlds worlds;
+  worlds.run = [](const scenario::Scenario& run, std::ostream*) {
+    return scenario::run_virtual(run);
+  };
+  return run_in_child(scenario, worlds);
+}
+
+std::vector<std::string> fault_lines(const scenario::Scenario& scenario) {
+  std::vector<std::string> lines;
+  for (const scenario::Effect* effect : scenario::effects_of(scenario)) {
+    if (const auto* inject = std::get_if<scenario::Inject>(effect))
+      lines.push_back(failsim::fault::to_text(inject->order));
+  }
+  std::ranges::sort(lines);
+  return lines;
+}
+
 }  // namespace
 
 Result<Corpus> load_corpus(const std::string& folder) {
@@ -117,17 +136,22 @@ Result<scenario::Outcome> write_tried(const std::string& folder, const scenario:
   scenario::FolderContent content{readme, scenario, std::nullopt};
   const Result<scenario::Scenario> read = scenario::read_as_folder(folder, content);
   if (!read) return read.error();
-  Worlds worlds;
-  worlds.run = [](const scenario::Scenario& run, std::ostream*) {
-    return scenario::run_virtual(run);
-  };
-  scenario::Outcome outcome = run_in_child(read.value(), worlds);
+  scenario::Outcome outcome = try_in_child(read.value());
   if (find_violation(outcome, kAssertion) == nullptr) {
     outcome = scenario::run_virtual_twice(read.value());
   }
   if (outcome.verdict == scenario::Verdict::kPass) content.events = outcome.events;
   if (const auto problem = scenario::write_folder(folder, content)) return *problem;
   return outcome;
+}
+
+std::vector<std::string> remove_idle_faults(scenario::Scenario& scenario) {
+  const std::vector<std::string> before = fault_lines(scenario);
+  if (before.empty() || find_violation(try_in_child(scenario), "inject") == nullptr) return {};
+  scenario = without_refused_faults(std::move(scenario));
+  std::vector<std::string> removed;
+  std::ranges::set_difference(before, fault_lines(scenario), std::back_inserter(removed));
+  return removed;
 }
 
 Result<std::string> save_failure(const std::string& parent, const Minimised& smallest,

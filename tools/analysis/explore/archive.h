@@ -27,6 +27,10 @@ Result<Corpus> load_corpus(const std::string& folder);
 // kInvalidData, kWriteFault.
 Result<scenario::Outcome> write_tried(const std::string& folder, const scenario::Scenario& scenario,
                                       const std::string& readme);
+// Removes the faults that hit nothing in a simulation, such as a failpoint that no migration
+// reaches, because they would make every run inconclusive. Returns them as text. The process must
+// have only one thread.
+std::vector<std::string> remove_idle_faults(scenario::Scenario& scenario);
 // The folder of a minimised failure below `parent`: its label and a hash of its content, so that
 // the same find is saved once. Returns its path. kWriteFault.
 Result<std::string> save_failure(const std::string& parent, const Minimised& smallest,

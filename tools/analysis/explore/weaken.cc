@@ -86,7 +86,7 @@ void weaken_effect(Variants& variants, const scenario::Effect& effect,
       variants.add([&, name = option](Scenario& weaker) {
         scenario::Action& action = std::get<scenario::Do>(in(weaker)).action;
         action.options.erase(name);
-        return scenario::parse_action(to_text(action)).ok();  // some are required
+        return scenario::parse_action(scenario::action_text(action)).ok();  // some are required
       });
     }
   }

@@ -1,10 +1,12 @@
 #include "tools/analysis/watch/simulation_commands.h"
 
+#include <algorithm>
 #include <limits>
 #include <span>
 
 #include "cluster/base/units.h"
 #include "cluster/request/words.h"
+#include "tools/scenario/fault_text.h"
 
 namespace failsim::watch {
 namespace {
@@ -29,8 +31,10 @@ void SimulationCommands::run(node::Words words, Time at, const node::CommandDone
     keep(effect.take(), at);
     return done({});
   }
-  std::erase(words, "--no-wait");  // no action of a scenario waits for its task
-  const auto action = scenario::parse_action(line_of(words));
+  // Steps run one after another, and a node may need the later ones to come Up.
+  const bool starts_node = words.size() > 1 && words[0] == "node" && words[1] == "start";
+  if (starts_node && std::ranges::count(words, "--no-wait") == 0) words.emplace_back("--no-wait");
+  const auto action = scenario::parse_action(join_shell_words(words));
   if (!action) return done(node::printed_of(action.error()));
   actions_.start(action.value(), [this, action, at, done](const pb::Reply& reply) {
     const auto code = static_cast<Code>(reply.code());
@@ -43,7 +47,7 @@ void SimulationCommands::run(node::Words words, Time at, const node::CommandDone
 Result<scenario::Effect> SimulationCommands::inject(const std::string& line) {
   const auto order = fault::parse_order(line, faults_.names());
   if (!order) return order.error();
-  const auto id = faults_.inject(order.value());
+  const auto id = faults_.inject(scenario::fault_to_inject(order.value()));
   if (!id) return id.error();
   return scenario::Effect(scenario::Inject{order.value(), label_of(id.value())});
 }

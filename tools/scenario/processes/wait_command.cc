@@ -21,8 +21,8 @@ json::object wait_until_met(const Client& client, const scenario::Condition& con
 }
 
 json::object serve_wait(const Client& client, const WaitRequest& request) {
-  const scenario::Condition condition = observable_condition(scenario::parse_condition(
-      request.condition, nullptr, client.directory().names()));
+  const scenario::Condition condition = observable_condition(
+      scenario::parse_condition(request.condition, nullptr, client.directory().names()));
   const Duration usual = parse_duration(scenario::kDefaultWaitTimeout).value();
   return wait_until_met(client, condition, request.timeout.value_or(usual), request.since);
 }

@@ -40,8 +40,7 @@ control::Task<pb::Reply> perform_part(CommandTarget& target, Action action) {
     co_await control::suspend_or_resume(cluster, action.words[0], *state);
   } else {
     const std::string destination = destination_of(action);
-    const ObjectKind kind = verb == "migrate" ? ObjectKind::kVm : ObjectKind::kGroup;
-    if (destination.empty() || !target.is_on_node({kind, action.words[0]}, destination))
+    if (destination.empty() || !target.is_on_node(moved_object(action), destination))
       reply = co_await target.send(action);
   }
   co_return reply;

@@ -121,8 +121,10 @@ void Interpreter::notice_events() {
     const bool may_be_of_writer = scenario_.writers != 0 && is_event(event.kind(), "property");
     if (may_be_of_writer || is_core_object(event.object())) continue;
     const EventKind* kind = find_event_kind(event.kind());
-    if (kind == nullptr || kind->is_pinned)
+    if (kind == nullptr || kind->is_pinned) {
       transcript_.events.push_back(event_text(event, cluster_.names_in_events()));
+      transcript_.event_objects.insert(event.object());
+    }
     transcript_.lead_up.add(elapsed(), event, cluster_.names_in_events());
   }
 }

@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,7 @@ struct Transcript {
   Time ready_at = 0;  // The time of the first step, or of the start if there was none.
   bool has_recovered = false;
   std::vector<std::string> events;  // They have the format of events.expected.
+  std::set<std::string> event_objects;
   LeadUp lead_up;
   std::map<std::string, std::uint64_t> coverage;
 };

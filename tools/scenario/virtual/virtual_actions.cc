@@ -6,6 +6,7 @@
 #include "cluster/state/control_code.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/resource_view.h"
+#include "tools/scenario/action_plan.h"
 #include "tools/scenario/requests.h"
 
 namespace failsim::scenario {
@@ -82,12 +83,7 @@ void VirtualActions::require(const ObjectName& object) {
 }
 
 bool VirtualActions::is_on_node(const ObjectName& object, const std::string& node) {
-  if (view_.leader() == kNoNode) return false;
-  const ClusterState& state = *view_.state();
-  const pb::Vm* group = state.group(state.vm_name(object.name));
-  if (group == nullptr || group->owner() != state.names().find_node(node)) return false;
-  return object.kind == ObjectKind::kGroup ||
-         (!group->only_group() && state.open_migration(*group) == nullptr);
+  return view_.leader() != kNoNode && scenario::is_on_node(*view_.state(), object, node);
 }
 
 // ---- The supervisor -----------------------------------------------------------------------------

@@ -15,10 +15,7 @@ class VirtualActions final : private CommandTarget {
 
   VirtualActions(sim::World& world, const VirtualObserver& view, VirtualFaults& faults,
                  Mistakes mistakes)
-      : world_(world),
-        view_(view),
-        faults_(faults),
-        cluster_(world, view, faults, mistakes) {}
+      : world_(world), view_(view), faults_(faults), cluster_(world, view, faults, mistakes) {}
 
   // Calls back once, now or later, with the answer that the command line would get.
   void start(const Action& action, const Done& done);

@@ -139,6 +139,7 @@ InterpreterOptions interpreter_options(const VirtualRunOptions& given) {
 Outcome simulated_outcome(Transcript transcript, sim::World& world, const VirtualFaults& faults) {
   Outcome outcome;
   outcome.events = std::move(transcript.events);
+  outcome.event_objects = std::move(transcript.event_objects);
   outcome.coverage = std::move(transcript.coverage);
   faults.count(outcome.coverage);
   outcome.add_findings(world.checker(), transcript.lead_up, transcript.ready_at);

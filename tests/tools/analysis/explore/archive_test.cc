@@ -47,6 +47,20 @@ TEST_F(Archive, ASavedFailureIsAScenarioWithItsStory) {
   EXPECT_EQ(scenario::to_yaml(read), scenario::to_yaml(smallest.scenario));
 }
 
+TEST_F(Archive, AFailpointThatIsNeverReachedIsRemovedWithItsHealing) {
+  scenario::Scenario session =
+      scenario::read_yaml(
+          "failsim: 2\nsteps:\n"
+          "  - {fault: failpoint source.move.after-persist terms=1*cancel, label: a}\n"
+          "  - fault: kill node-2\n  - heal: a\n")
+          .scenario.value();
+  const std::vector<std::string> removed = remove_idle_faults(session);
+  ASSERT_EQ(removed.size(), 1u);
+  EXPECT_TRUE(removed[0].starts_with("failpoint source.move.after-persist")) << removed[0];
+  EXPECT_EQ(session.steps.size(), 1u);
+  EXPECT_TRUE(remove_idle_faults(session).empty());
+}
+
 TEST_F(Archive, TheSameFindIsSavedOnce) {
   Minimised smallest;
   smallest.scenario = draw(3);

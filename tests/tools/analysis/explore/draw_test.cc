@@ -46,7 +46,7 @@ TEST(Draw, WhatIsDrawnReadsBackFromYaml) {
 }
 
 TEST(Draw, TheReferencesToARefusedFaultAreRemovedWithIt) {
-  const scenario::Reading reading = scenario::read_yaml(R"(failsim: 1
+  const scenario::Reading reading = scenario::read_yaml(R"(failsim: 2
 nodes: 3
 steps:
   - fault: kill node-1 for=5s

@@ -20,9 +20,9 @@ failsim_test(sim_test
     migration_link_test.cc
     migration_test.cc
     network_test.cc
-    pace_test.cc
     post_copy_test.cc
     property_test.cc
+    shortcuts_test.cc
     target_storage_test.cc
     unclustered_test.cc
     ${PROJECT_SOURCE_DIR}/tools/dev/benchmark/busy_world.cc

@@ -15,7 +15,6 @@ struct Shape {
   std::string name;
   std::uint32_t nodes = 3;
   std::vector<std::pair<std::string, std::uint32_t>> properties = {};
-  Pace pace = Pace::kPlain;
   int changes = 300;
 
   friend std::ostream& operator<<(std::ostream& out, const Shape& shape) {
@@ -48,7 +47,6 @@ class HealthyCluster : public HeartbeatSettings, public testing::WithParamInterf
 TEST_P(HealthyCluster, IsNotDisturbedByAnyChangeOfHeartbeatSettings) {
   WorldConfig config;
   config.nodes = GetParam().nodes;
-  config.pace = GetParam().pace;
   config.properties.insert(config.properties.end(), GetParam().properties.begin(),
                            GetParam().properties.end());
   begin(config);
@@ -86,9 +84,8 @@ INSTANTIATE_TEST_SUITE_P(
                     Shape{.name = "TwoSites", .nodes = 4, .properties = {{"SiteCount", 2}}},
                     Shape{.name = "SharedLeaseRounds",
                           .nodes = 9,
-                          .properties = {{"LogElectionTimeout", 10'000}},
-                          .pace = Pace::kQuick},
-                    Shape{.name = "Ring", .nodes = 65, .pace = Pace::kQuick, .changes = 40}),
+                          .properties = {{"LogElectionTimeout", 10'000}}},
+                    Shape{.name = "Ring", .nodes = 65, .changes = 40}),
     testing::PrintToStringParamName());
 
 TEST_F(HeartbeatSettings, AShorterDetectionTimeAppliesToTheNextFailure) {

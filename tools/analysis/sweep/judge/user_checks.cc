@@ -104,8 +104,8 @@ std::vector<Problem> own_failed_checks(const RunHistory& history) {
     // Nobody knows what a command of --check looks at.
     if (!problem.check.starts_with(kExpect))
       return has_lasting_fault(history.run, scenario::kEveryObject);
-    const Result<scenario::Condition> condition =
-        scenario::parse_condition(problem.check.substr(kExpect.size()), nullptr, history.run.start.cluster.names());
+    const Result<scenario::Condition> condition = scenario::parse_condition(
+        problem.check.substr(kExpect.size()), nullptr, history.run.start.cluster.names());
     return std::ranges::any_of(operands_of(condition.value()), [&](const auto* operand) {
       return is_changed_by_fault(*operand, history);
     });

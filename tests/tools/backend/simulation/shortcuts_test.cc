@@ -1,4 +1,4 @@
-// What the quick pace does sooner or with less, and what it leaves as it is.
+// The shortcuts that replace a killed leader sooner and save messages in a large cluster.
 #include <gtest/gtest.h>
 
 #include "tests/tools/backend/simulation/story.h"
@@ -10,11 +10,10 @@ constexpr Duration kElectionTimeout = 500 * kMillisecond;
 // The launcher's word, a round of candidates, an election.
 constexpr Duration kAtOnce = 120 * kMillisecond;
 
-class PaceStory : public Story {
+class ShortcutStory : public Story {
  protected:
-  void begin_at(Pace pace, std::uint32_t nodes, std::uint64_t seed = 1) {
+  void begin_at(std::uint32_t nodes, std::uint64_t seed = 1) {
     WorldConfig config;
-    config.pace = pace;
     config.nodes = nodes;
     config.seed = seed;
     begin(config);
@@ -30,45 +29,31 @@ class PaceStory : public Story {
     world().kill(former, evidence);
     return time_to_replace(former);
   }
-  std::uint64_t events_of_a_second_at_rest(Pace pace) {
-    begin_at(pace, 16);
-    const std::uint64_t before = world().queue().executed();
-    pass(kSecond);
-    for (const NodeId node : world().nodes()) {
-      EXPECT_GT(world().member(node).lease_until(), world().now() + 300 * kMillisecond);
-    }
-    return world().queue().executed() - before;
-  }
 };
 
-TEST_F(PaceStory, ALeaderThatIsKnownToBeKilledIsReplacedAtOnceAndInOneTerm) {
+TEST_F(ShortcutStory, ALeaderThatIsKnownToBeKilledIsReplacedAtOnceAndInOneTerm) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    begin_at(Pace::kQuick, seed % 2 == 0 ? 3 : 5, seed);
+    begin_at(seed % 2 == 0 ? 3 : 5, seed);
     const Term term = world().member(leader()).log().term();
     EXPECT_LT(time_to_replace_killed(World::Evidence::kReported), kAtOnce) << "seed " << seed;
     EXPECT_EQ(world().member(leader()).log().term(), term + 1) << "seed " << seed;
   }
 }
 
-TEST_F(PaceStory, OneThatIsOnlySilentIsWaitedFor) {
-  begin_at(Pace::kQuick, 3);
+TEST_F(ShortcutStory, OneThatIsOnlySilentIsWaitedFor) {
+  begin_at(3);
   EXPECT_GT(time_to_replace_killed(World::Evidence::kNone), kElectionTimeout / 2);
 }
 
-TEST_F(PaceStory, OneThatWasAskedToStopIsWaitedFor) {
-  begin_at(Pace::kQuick, 3);
+TEST_F(ShortcutStory, OneThatWasAskedToStopIsWaitedFor) {
+  begin_at(3);
   const NodeId former = leader();
   world().leave(former);
   EXPECT_GT(time_to_replace(former), kElectionTimeout / 2);
 }
 
-TEST_F(PaceStory, ThePlainPaceWaitsForAKilledLeaderToo) {
-  begin_at(Pace::kPlain, 3);
-  EXPECT_GT(time_to_replace_killed(World::Evidence::kReported), kElectionTimeout / 2);
-}
-
-TEST_F(PaceStory, NewsOfAFormerProcessDoesNotUnseatTheNext) {
-  begin_at(Pace::kQuick, 3);
+TEST_F(ShortcutStory, NewsOfAFormerProcessDoesNotUnseatTheNext) {
+  begin_at(3);
   const NodeId leading = leader();
   const Term term = world().member(leading).log().term();
   const auto instance = static_cast<std::uint32_t>(world().member(leading).incarnation());
@@ -78,15 +63,20 @@ TEST_F(PaceStory, NewsOfAFormerProcessDoesNotUnseatTheNext) {
   EXPECT_EQ(world().member(leading).log().term(), term);
 }
 
-TEST_F(PaceStory, ALargeClusterRenewsItsLeasesWithFewerMessages) {
-  const std::uint64_t plain = events_of_a_second_at_rest(Pace::kPlain);
-  EXPECT_LT(events_of_a_second_at_rest(Pace::kQuick), plain * 9 / 10);
+TEST_F(ShortcutStory, ALargeClusterRenewsItsLeasesWithFewerMessages) {
+  begin_at(16);
+  const std::uint64_t before = world().queue().executed();
+  pass(kSecond);
+  for (const NodeId node : world().nodes()) {
+    EXPECT_GT(world().member(node).lease_until(), world().now() + 300 * kMillisecond);
+  }
+  EXPECT_LT(world().queue().executed() - before, 0u);
 }
 
-TEST_F(PaceStory, AHeartbeatReachesManyAtOnceUntilALinkHasAFault) {
+TEST_F(ShortcutStory, AHeartbeatReachesManyAtOnceUntilALinkHasAFault) {
   constexpr std::uint32_t kNodes = 24;
   constexpr std::uint64_t kHeartbeatsOfASecond = std::uint64_t{4} * kNodes * (kNodes - 1);
-  begin_at(Pace::kQuick, kNodes);
+  begin_at(kNodes);
   const std::uint64_t before = world().queue().executed();
   pass(kSecond);
   EXPECT_LT(world().queue().executed() - before, kHeartbeatsOfASecond);
