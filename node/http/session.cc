@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/core/string.hpp>
@@ -12,6 +13,8 @@
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/field.hpp>
 #include <boost/beast/http/read.hpp>
+#include <netinet/tcp.h>
+#include <poll.h>
 
 #include "node/guard/handshake.h"
 #include "node/http/checks.h"
@@ -27,8 +30,11 @@ using boost::system::error_code;
 
 constexpr std::size_t kDrainBytes = 1024 * 1024;
 constexpr std::chrono::milliseconds kDrainTime{1000};
-// What TLS needs to say that a connection ends is shorter; a request is longer.
-constexpr std::size_t kLongestFarewellBytes = 40;
+constexpr std::string_view kHeadPrefix = "HEAD ";
+// A client that is turned away has this long to send its method.
+constexpr std::chrono::milliseconds kMethodTime{250};
+// Every response begins with this, so it can be sent before the response is known.
+constexpr std::string_view kProbe = "H";
 
 HttpResponse refused(unsigned status, Code code, std::string message, std::string next) {
   return {status, error_body({code, std::move(message), std::move(next)})};
@@ -62,6 +68,21 @@ std::string response_header(const HttpResponse& answer, bool keep_alive) {
   return boost::beast::buffers_to_string(writer.get());
 }
 
+bool is_readable(tcp::socket& socket) {
+  pollfd wanted{socket.native_handle(), POLLIN, 0};
+  return ::poll(&wanted, 1, 0) != 0;
+}
+
+// Returns false if the kernel refuses.
+bool enable_keepalive(tcp::socket& socket) {
+  const auto set = [&socket](int level, int option, int value) {
+    return ::setsockopt(socket.native_handle(), level, option, &value, sizeof value) == 0;
+  };
+  constexpr int kSeconds = 5;
+  return set(IPPROTO_TCP, TCP_KEEPIDLE, kSeconds) && set(IPPROTO_TCP, TCP_KEEPINTVL, kSeconds) &&
+         set(SOL_SOCKET, SO_KEEPALIVE, 1);
+}
+
 }  // namespace
 
 HttpSession::HttpSession(tcp::socket socket, std::shared_ptr<HttpShared> shared)
@@ -77,11 +98,19 @@ HttpSession::HttpSession(tcp::socket socket, std::shared_ptr<HttpShared> shared)
 
 void HttpSession::turn_away() {
   if (stream_.is_encrypted()) return close();  // to say it would cost more than to serve it
-  respond(refused(503, Code::kNotReady,
-                  "This node has reached its limit of " + std::to_string(limits_.connections) +
-                      " connections.",
-                  "Close some, or ask another node."),
-          false);
+  limit(kMethodTime);
+  // After an error or a timeout, the method is unknown, and the response has its content.
+  boost::asio::async_read(
+      stream_, buffer_.prepare(kHeadPrefix.size()),
+      [self = shared_from_this()](const error_code&, std::size_t size) {
+        self->buffer_.commit(size);
+        self->is_head_ = self->is_head_request();
+        self->respond(refused(503, Code::kNotReady,
+                              "This node has reached its limit of " +
+                                  std::to_string(self->limits_.connections) + " connections.",
+                              "Close some, or ask another node."),
+                      false);
+      });
 }
 
 // One of our own programs begins with a proof, and so does the answer; what HTTP begins with is a
@@ -90,15 +119,14 @@ void HttpSession::start() {
   limit(limits_.request_time);
   if (stream_.is_encrypted()) return encrypt();
   tcp::socket& socket = stream_.socket();
-  socket.async_wait(tcp::socket::wait_read,
-                    [self = shared_from_this(), &socket](const error_code& error) {
-                      if (error) return self->close();
-                      char first = 0;
-                      error_code nothing;  // the connection ended: whoever reads on sees it
-                      socket.receive(boost::asio::buffer(&first, 1), tcp::socket::message_peek,
-                                     nothing);
-                      first == kOpeningMagic.front() ? self->meet() : self->read();
-                    });
+  socket.async_wait(
+      tcp::socket::wait_read, [self = shared_from_this(), &socket](const error_code& error) {
+        if (error) return self->close();
+        char first = 0;
+        error_code nothing;  // the connection ended: whoever reads on sees it
+        socket.receive(boost::asio::buffer(&first, 1), tcp::socket::message_peek, nothing);
+        first == kOpeningMagic.front() ? self->meet() : self->read();
+      });
 }
 
 void HttpSession::encrypt() {
@@ -130,6 +158,7 @@ void HttpSession::read() {
 
 // A client that expects "100 Continue" sends the body only when it has heard it.
 void HttpSession::header_read(error_code error) {
+  is_head_ = is_head_request();
   const bool waits = !error && parser_->get().version() == 11 &&
                      boost::beast::iequals(parser_->get()[http::field::expect], "100-continue");
   if (error || !waits || parser_->is_done()) return read_body_or_fail(error);
@@ -139,6 +168,14 @@ void HttpSession::header_read(error_code error) {
                            [self = shared_from_this()](const error_code& failed, std::size_t) {
                              self->read_body_or_fail(failed);
                            });
+}
+
+// The request line stays in the buffer until the parser has accepted it.
+bool HttpSession::is_head_request() const {
+  if (parser_ && !parser_->get().method_string().empty())
+    return parser_->get().method() == http::verb::head;
+  return std::string_view(static_cast<const char*>(buffer_.data().data()), buffer_.size())
+      .starts_with(kHeadPrefix);
 }
 
 void HttpSession::read_body_or_fail(error_code error) {
@@ -222,7 +259,6 @@ std::optional<HttpResponse> HttpSession::refusal() const {
 
 void HttpSession::serve() {
   auto message = parser_->release();
-  is_head_ = message.method() == http::verb::head;
   HttpRequest request;
   request.method = is_head_ ? "GET" : std::string(view(message.method_string()));
   request.target = std::string(view(message.target()));
@@ -252,27 +288,54 @@ void HttpSession::serve() {
   if (asker_ != nullptr) notice_end();
 }
 
-// A client that hangs up while its answer is made gives its place back at once. One that has sent
-// more is there still.
+// A client that hangs up while its response is being made frees its connection and its wait. The
+// end of its stream does not prove that, because it may have closed only its sending side (RFC
+// 9112, section 9.6). Further bytes prove nothing either: they may be those that end TLS.
 void HttpSession::notice_end() {
   stream_.socket().async_wait(
       tcp::socket::wait_read, [weak = weak_from_this(), asker = asker_](const error_code& error) {
         const auto self = weak.lock();
         if (error || self == nullptr || self->asker_ != asker) return;
-        if (self->has_client_left()) self->close();
+        is_readable(self->stream_.socket()) ? self->send_probe() : self->notice_end();
       });
 }
 
-bool HttpSession::has_client_left() {
-  error_code failed;
-  const std::size_t waiting = stream_.socket().available(failed);
-  return waiting == 0 || (stream_.is_encrypted() && waiting <= kLongestFarewellBytes);
+// Sends the first byte of the response ahead. A socket that is closed answers it with a reset.
+void HttpSession::send_probe() {
+  probe_ = Probe::kSending;
+  limit(limits_.response_time);
+  boost::asio::async_write(stream_, boost::asio::buffer(kProbe),
+                           [self = shared_from_this()](const error_code& error, std::size_t) {
+                             self->timer_.cancel();
+                             self->probe_sent(error);
+                           });
+}
+
+void HttpSession::probe_sent(error_code error) {
+  probe_ = Probe::kSent;
+  if (error) return close();
+  if (auto postponed = std::exchange(postponed_, std::nullopt))
+    return respond(std::move(postponed->first), postponed->second);
+  if (std::exchange(awaits_reset_, true)) return;
+  // A client that reads the probe and only then goes away sends nothing more by itself.
+  if (!enable_keepalive(stream_.socket())) return close();
+  stream_.socket().async_wait(tcp::socket::wait_error,
+                              [weak = weak_from_this()](const error_code& canceled) {
+                                const auto self = weak.lock();
+                                if (!canceled && self && self->asker_ != nullptr) self->close();
+                              });
 }
 
 void HttpSession::respond(HttpResponse answer, bool keep_alive) {
   asker_.reset();
   if (!stream_.socket().is_open()) return;
+  if (probe_ == Probe::kSending) {
+    postponed_.emplace(std::move(answer), keep_alive);
+    return;
+  }
+  const std::size_t sent = std::exchange(probe_, Probe::kNone) == Probe::kSent ? kProbe.size() : 0;
   if (answer.take_over) {
+    if (sent > 0) return close();  // A WebSocket needs both directions from its first byte.
     leave();
     return answer.take_over({shared_from_this(), &stream_});
   }
@@ -287,7 +350,7 @@ void HttpSession::respond(HttpResponse answer, bool keep_alive) {
   header_ = response_header(answer, keep_alive);
   body_ = std::move(answer.body);
   const std::array<boost::asio::const_buffer, 2> parts = {
-      boost::asio::buffer(header_),
+      boost::asio::buffer(header_) + sent,
       boost::asio::buffer(body_.text(), is_head_ ? 0 : body_.text().size())};
   limit(limits_.response_time);
   boost::asio::async_write(

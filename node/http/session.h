@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -39,21 +40,25 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
  private:
   using Parser = boost::beast::http::request_parser<boost::beast::http::string_body>;
+  // The probe is the first byte of a response. It is sent ahead to see whether the client is gone.
+  enum class Probe { kNone, kSending, kSent };
 
   void encrypt();
   void meet();
   void read();
   void header_read(boost::system::error_code error);
+  bool is_head_request() const;
   void read_body_or_fail(boost::system::error_code error);
   void request_read(boost::system::error_code error);
   void request_failed(boost::system::error_code error);
   void serve();
   void notice_end();
+  void send_probe();
+  void probe_sent(boost::system::error_code error);
   std::optional<HttpResponse> refusal() const;
   void respond(HttpResponse answer, bool keep_alive);
   void written(boost::system::error_code error, bool keep_alive);
   void limit(std::chrono::milliseconds time);
-  bool has_client_left();
   void hang_up();
   void end_stream();
   void drain();
@@ -70,6 +75,10 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   std::optional<Parser> parser_;
   const std::shared_ptr<std::any> of_handler_ = std::make_shared<std::any>();
   std::shared_ptr<Asker> asker_;  // set while the handler has the request
+  Probe probe_ = Probe::kNone;
+  bool awaits_reset_ = false;
+  // This response, with its keep-alive flag, waits until the probe has been written.
+  std::optional<std::pair<HttpResponse, bool>> postponed_;
   // The response's header and body are kept here until they have been written.
   std::string header_;
   Body body_;

@@ -1,5 +1,6 @@
 #include "node/http/server.h"
 
+#include <future>
 #include <memory>
 #include <string>
 #include <thread>
@@ -11,6 +12,7 @@
 #include <boost/asio/post.hpp>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -42,6 +44,13 @@ class RawClient {
       if (sent <= 0) return;  // the server has hung up, which the reader sees
       done += static_cast<std::size_t>(sent);
     }
+  }
+
+  void close_sending_side() const { EXPECT_EQ(::shutdown(socket_, SHUT_WR), 0); }
+  // By default, the kernel answers for a closed socket for another minute.
+  void forget_soon_after_closing() const {
+    const int seconds = 1;
+    EXPECT_EQ(::setsockopt(socket_, IPPROTO_TCP, TCP_LINGER2, &seconds, sizeof seconds), 0);
   }
 
   // Reads until what came contains `text` `times` times; false at the end of the connection.
@@ -111,6 +120,22 @@ class HttpServerTest : public testing::Test {
     server_ = opened.take();
     port_ = server_->port();
     loop_ = std::thread([this] { io_.run(); });
+  }
+
+  // Answers a request only when the test calls answer_now().
+  void start_without_answering() {
+    auto opened =
+        HttpServer::open(io_, config_, [this](const HttpRequest& request, Respond respond) {
+          requests_.push_back(request);
+          later_ = std::move(respond);
+        });
+    ASSERT_TRUE(opened.ok()) << opened.error().message;
+    server_ = opened.take();
+    port_ = server_->port();
+    loop_ = std::thread([this] { io_.run(); });
+  }
+  void answer_now(const std::string& body) {
+    boost::asio::post(io_, [this, body] { std::exchange(later_, nullptr)({200, body}); });
   }
 
   static std::string get(const std::string& target, const std::string& more = "") {
@@ -306,6 +331,41 @@ TEST_F(HttpServerTest, AClientThatHasGoneGivesItsPlaceBackAtOnce) {
   later_({200, "to nobody"});
 }
 
+TEST_F(HttpServerTest, AClientThatClosesOnlyItsSendingSideGetsEveryResponse) {
+  start_without_answering();
+  RawClient client(port_);
+  client.write(get("/first") + get("/second"));
+  client.close_sending_side();
+  // The first byte of a response shows that the server has noticed the end of the stream.
+  ASSERT_TRUE(client.read_until("H"));
+  answer_now("first}");
+  ASSERT_TRUE(client.read_until("first}H"));
+  answer_now("second}");
+  ASSERT_TRUE(client.is_closed());
+  EXPECT_EQ(client.status_line(), "HTTP/1.1 200 OK");
+  EXPECT_NE(client.received().find("first}HTTP/1.1 200 OK\r\n"), std::string::npos);
+  EXPECT_TRUE(client.received().ends_with("\r\n\r\nsecond}"));
+}
+
+TEST_F(HttpServerTest, AHalfClosedClientThatGoesAwayLaterEndsItsWait) {
+  start_without_answering();
+  std::promise<void> gone;
+  std::optional<std::stop_callback<std::function<void()>>> on_departure;
+  {
+    RawClient client(port_);
+    client.write(get("/for-ever"));
+    client.close_sending_side();
+    ASSERT_TRUE(client.read_until("H"));
+    client.forget_soon_after_closing();
+    boost::asio::post(io_, [&] {
+      on_departure.emplace(requests_.at(0).asker->departure.get_token(), [&] { gone.set_value(); });
+    });
+  }
+  EXPECT_EQ(gone.get_future().wait_for(std::chrono::milliseconds(kPatienceMs)),
+            std::future_status::ready);
+  served();
+}
+
 TEST_F(HttpServerTest, SlowReadersHoldSoMuchMemoryAndNoMore) {
   config_.limits.unsent_bytes = 40 * 1024 * 1024;
   const std::string long_text(32 * 1024 * 1024, 'x');
@@ -345,6 +405,45 @@ TEST_F(HttpServerTest, HeadIsAnsweredLikeGetWithoutTheBody) {
   EXPECT_EQ(client.received().find("/v1/x"), std::string::npos);
   EXPECT_NE(client.received().find("Content-Length: 18"), std::string::npos);
   EXPECT_EQ(served().at(0).method, "GET");
+}
+
+TEST_F(HttpServerTest, NoRefusalOfHeadHasContent) {
+  config_.limits.request_time = std::chrono::milliseconds(500);
+  start();
+  const std::string head = "HEAD / HTTP/1.1\r\nConnection: close\r\nHost: localhost\r\n";
+  const std::pair<std::string, std::string> cases[] = {
+      {"401", head + "\r\n"},
+      {"401", head + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"},
+      {"403", head + "Origin: http://other.example\r\n\r\n"},
+      {"400", head + "no field\r\n\r\n"},
+      {"400", "HEAD / HTTP/one\r\n\r\n"},
+      {"408", head},
+      {"413", head + "Content-Length: 99999999\r\n\r\n"},
+      {"431", head + "Long: " + std::string(20'000, 'x') + "\r\n\r\n"}};
+  for (const auto& [status, request] : cases) {
+    RawClient client(port_);
+    client.write(request);
+    ASSERT_TRUE(client.is_closed()) << status;
+    EXPECT_TRUE(client.status_line().starts_with("HTTP/1.1 " + status)) << client.received();
+    EXPECT_TRUE(client.received().ends_with("\r\n\r\n")) << client.received();
+  }
+}
+
+TEST_F(HttpServerTest, HeadGetsNoContentAtTheConnectionLimit) {
+  config_.limits.connections = 0;
+  start();
+  RawClient client(port_);
+  client.write(get("/").replace(0, 3, "HEAD"));
+  ASSERT_TRUE(client.is_closed());
+  EXPECT_EQ(client.status_line(), "HTTP/1.1 503 Service Unavailable");
+  EXPECT_TRUE(client.received().ends_with("\r\n\r\n")) << client.received();
+}
+
+TEST_F(HttpServerTest, ARefusalAfterHeadHasItsContent) {
+  start();
+  RawClient client(port_);
+  client.write(get("/").replace(0, 3, "HEAD") + "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  EXPECT_TRUE(client.read_until("does not carry the cluster's token"));
 }
 
 TEST_F(HttpServerTest, APortInUseIsNamed) {

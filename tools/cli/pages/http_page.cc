@@ -40,6 +40,9 @@ constexpr std::string_view kRules = R"page(
   that request the same list at the same time share one response.
   The node builds a list response outside its event loop. A closed connection immediately stops counting toward
   the connection limit.
+* A client that closes only its sending side still gets its response. If that client goes away later, the server
+  may need about a minute to notice it.
+* No response to HEAD has content, not even an error.
 * Every path that supports GET also supports HEAD. In a 405 response, the `Allow` header lists the methods
   that the path supports.
 * A write may carry the header `Request-Id: CLIENT:SEQUENCE`. A retry with the same `Request-Id` returns the first
