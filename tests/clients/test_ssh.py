@@ -22,7 +22,7 @@ def sshd(shared_lab):
     for key in "host-key", "key":
         assert lab.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", home / key).returncode == 0
     forced = shlex.join(["env", "PATH=" + lab.environment["PATH"], shutil.which("failsim"),
-                         "--dir", str(lab.directory), "ssh-command"])
+                         "--dir", str(lab.directory), "ssh-command", "--role", "operate"])
     (home / "authorized").write_text(f'restrict,command="{forced}" ' + (home / "key.pub").read_text())
     (home / "sshd_config").write_text(f"""
         ListenAddress {lab.address}:{PORT}
@@ -53,6 +53,17 @@ def test_ssh(lab, sshd, powershell):
     done = lab.run("ssh", *words_of(sshd), lab.address,
                    'powershell -NoProfile -Command "$input | Get-VM | ForEach-Object State; exit 5"', input="web\n")
     assert (done.returncode, done.stdout, done.stderr) == (5, "Running\n", "")
+
+
+def test_a_key_without_a_role_may_only_read(lab, powershell):
+    """ssh: a forced command without --role changes nothing"""
+    def serve(command):
+        return lab.run("failsim", "--dir", lab.directory, "ssh-command", environment={"SSH_ORIGINAL_COMMAND": command})
+
+    assert serve("(Get-ClusterNode).Count").stdout == "3\n"
+    for change in "Suspend-ClusterNode node-3", "Remove-ClusterNode node-3 -Force":
+        assert "denied" in serve(change).stderr.lower()
+    assert [node["state"]["name"] for node in lab.failsim("node", "list")] == ["Up"] * 3
 
 
 def test_ansible(lab, sshd, powershell):

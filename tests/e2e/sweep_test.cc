@@ -211,7 +211,7 @@ TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
 
 TEST_F(FaultSweep, ReachesTheRequestsOfAnSshClient) {
   const std::string script = "SSH_ORIGINAL_COMMAND='Suspend-ClusterNode node-2' failsim --dir " +
-                             directory_.string() + " ssh-command";
+                             directory_.string() + " ssh-command --role operate";
   EXPECT_EQ(verdicts({"--dir", directory_.string(), "--only", "1:refused"}, script + " || true", 1),
             Verdicts{"pauseNode/node-2:refused fail node"});
   EXPECT_FALSE(cli::fs::exists(directory_));

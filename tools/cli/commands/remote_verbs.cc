@@ -108,10 +108,9 @@ std::vector<Verb> remote_verbs() {
        "Serve an SSH client. Set `failsim ssh-command` as the forced command of the client's key "
        "in `authorized_keys`",
        {option("--role", "ROLE",
-               "The role that sets the client's permissions: `read`, `operate` or `break`",
-               "break"),
+               "The role that sets the client's permissions: `read`, `operate` or `break`", "read"),
         sandbox_memory_option()},
-       "  failsim ssh-command --cluster lab --role read\n",
+       "  failsim ssh-command --cluster lab --role operate\n",
        ssh_command},
       {"coverage",
        "Show what remote clients requested, and which requests are not simulated",
