@@ -25,7 +25,8 @@ namespace {
 using boost::system::error_code;
 
 constexpr long kValidSeconds = 10L * 365 * 24 * 3600;
-constexpr long kEarlierSeconds = 24L * 3600;  // clocks differ
+// A client's clock may be far behind: a replayed sweep runs at the date of its recording.
+constexpr long kEarlierSeconds = kValidSeconds;
 
 template <auto Free>
 struct Freed {

@@ -20,6 +20,16 @@ def test_raw(lab):
     assert lab.vm()["owner_node"] != "node-1"
 
 
+def test_the_inventory_trusts_only_the_certificate_of_its_cluster(lab):
+    """ansible-core: the password goes only to a server with the cluster's certificate"""
+    assert "node-1" in ansible(lab, "ansible", "clusters,node-1", "-m", "raw", "-a", "hostname").splitlines()
+    assert lab.run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=other", "-keyout", "other.key",
+                   "-out", "other.pem").returncode == 0
+    done = lab.run("/usr/bin/ansible", "-i", "inventory.yaml", "node-1", "-e", "ansible_winrm_ca_trust_path=other.pem",
+                   "-m", "raw", "-a", "hostname")
+    assert done.returncode != 0 and "CERTIFICATE_VERIFY_FAILED" in done.stdout + done.stderr
+
+
 @pytest.mark.skipif(not os.path.exists("/usr/lib/python3/dist-packages/ansible_collections/ansible/windows"),
                     reason="The package ansible is not installed.")
 def test_playbook(lab):

@@ -20,6 +20,9 @@ json::array inventory_rows(const ClusterDirectory& directory, const ClusterDescr
   return rows;
 }
 
+// Another user can listen on the address of a node that is down, so Ansible must verify the
+// certificate before it sends the password. NTLM would need a plugin on this side, and MD4 on the
+// client's, which OpenSSL 3 disables.
 json::object ansible_inventory(const json::array& rows, const json::object& access) {
   json::object groups;
   for (const json::value& value : rows) {
@@ -29,8 +32,12 @@ json::object ansible_inventory(const json::array& rows, const json::object& acce
     group.at("hosts").as_object()[text_in(row, "name")] =
         json::object{{"ansible_host", text_in(row, "address")}};
   }
+  const std::string certificate = fs::absolute(text_in(access, "certificate"));
   const json::object variables = {{"ansible_connection", "winrm"},
-                                  {"ansible_port", kWinrmPort},
+                                  {"ansible_port", kWinrmTlsPort},
+                                  {"ansible_winrm_scheme", "https"},
+                                  {"ansible_winrm_server_cert_validation", "validate"},
+                                  {"ansible_winrm_ca_trust_path", certificate},
                                   {"ansible_winrm_transport", "basic"},
                                   {"ansible_user", text_in(access, "user")},
                                   {"ansible_password", text_in(access, "password")}};
