@@ -1,8 +1,10 @@
-// A program that failsim runs cannot set the computer's clock.
+// A program that failsim runs cannot set the computer's clock, and cannot restart the computer.
 //
 // These tests must be harmless even if the protection is broken and they run as root. They
 // therefore run failsim in a new user namespace, where the kernel refuses every change of a clock.
+// No test asks for a restart: they only read the program's capabilities.
 #include <array>
+#include <map>
 #include <sstream>
 #include <thread>
 
@@ -26,14 +28,25 @@ class HostClock : public ClusterTest {
   }
 
   // Returns the output of the shell command. failsim is started by the command `prefix`.
-  std::string output_in_namespace(const std::string& prefix, const std::string& command) {
+  std::string output_in_namespace(const std::string& prefix, const std::string& command,
+                                  const std::string& backend = "virtual") {
     std::vector<std::string> words = {"/usr/bin/env", "-C", base_, "unshare", "-r"};
     std::ranges::copy(split(prefix), std::back_inserter(words));
-    words.insert(words.end(), {FAILSIM_PROGRAM, "run", "-n", "1", "--on", "virtual", "--", "sh",
-                               "-c", command + " >output"});
+    words.insert(words.end(), {FAILSIM_PROGRAM, "run", "-n", "1", "--on", backend, "--", "sh", "-c",
+                               command + " >output"});
     const Outcome outcome = run_program(words);
     EXPECT_EQ(outcome.exit, 0) << outcome.out << outcome.err;
     return cli::read_file(base_ / "output").value_or("");
+  }
+
+  // Returns the capability sets and NoNewPrivs of the command.
+  std::map<std::string, std::uint64_t> rights_of_command(const std::string& prefix,
+                                                         const std::string& backend) {
+    std::istringstream lines(output_in_namespace(
+        prefix, "env -u LD_PRELOAD grep -E '^(Cap|NoNewPrivs)' /proc/self/status", backend));
+    std::map<std::string, std::uint64_t> rights;
+    for (std::string name; lines >> name;) lines >> std::hex >> rights[name];
+    return rights;
   }
 };
 
@@ -58,15 +71,25 @@ TEST_F(HostClock, OnlyTheQueriesOfTheCLibraryReachTheKernel) {
   }).join();
 }
 
-TEST_F(HostClock, AProgramWithoutTheLibraryLacksOnlyTheCapabilityToSetIt) {
-  for (const char* prefix : {"env", "setpriv --inh-caps +sys_time --ambient-caps +sys_time",
-                             "setpriv --bounding-set -setpcap"}) {
-    std::istringstream line(
-        output_in_namespace(prefix, "env -u LD_PRELOAD grep CapPrm /proc/self/status"));
-    std::string name;
-    std::uint64_t permitted = 0;
-    line >> name >> std::hex >> permitted;
-    EXPECT_EQ(permitted & (1U << CAP_SYS_TIME | 1U << CAP_CHOWN), 1U << CAP_CHOWN) << prefix;
+constexpr std::uint64_t kDroppedCapabilities = 1U << CAP_SYS_BOOT | 1U << CAP_SYS_TIME;
+
+TEST_F(HostClock, RootLosesOnlyTheCapabilitiesToSetItAndToRestart) {
+  for (const char* backend : {"virtual", "processes"}) {
+    const auto rights = rights_of_command(
+        "setpriv --inh-caps +sys_time,+sys_boot --ambient-caps +sys_time,+sys_boot", backend);
+    for (const char* set : {"CapInh:", "CapPrm:", "CapEff:", "CapBnd:", "CapAmb:"})
+      EXPECT_EQ(rights.at(set) & kDroppedCapabilities, 0U) << backend << " " << set;
+    EXPECT_NE(rights.at("CapEff:") & 1U << CAP_CHOWN, 0U) << backend;
+    EXPECT_EQ(rights.at("NoNewPrivs:"), 1U) << backend;
+  }
+}
+
+TEST_F(HostClock, AUserWhoCannotChangeTheBoundingSetCannotRegainThem) {
+  for (const char* prefix :
+       {"setpriv --bounding-set -setpcap", "unshare --map-user=1000 --map-group=1000"}) {
+    const auto rights = rights_of_command(prefix, "virtual");
+    EXPECT_EQ(rights.at("CapPrm:") & kDroppedCapabilities, 0U) << prefix;
+    EXPECT_EQ(rights.at("NoNewPrivs:"), 1U) << prefix;
   }
 }
 

@@ -1,7 +1,7 @@
 # Runs the user's own programs: in a VM, and for the fault sweep.
 add_library(guest_program STATIC
   blocked_call.cc
-  clock_capability.cc
+  host_capabilities.cc
   keeper.cc
   namespaces.cc
   process_tree.cc

@@ -1,6 +1,7 @@
-#include "tools/backend/program/clock_capability.h"
+#include "tools/backend/program/host_capabilities.h"
 
 #include <array>
+#include <cerrno>
 
 #include <linux/capability.h>
 #include <sys/prctl.h>
@@ -11,31 +12,30 @@ namespace failsim::cli {
 namespace {
 
 // The kernel removes the capability from the ambient set, too.
-bool drop_from_own_sets() {
+bool drop_from_own_sets(unsigned capability) {
   __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
   std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> words = {};
   if (::syscall(SYS_capget, &header, words.data()) != 0) return false;
-  __user_cap_data_struct& sets = words[CAP_TO_INDEX(CAP_SYS_TIME)];
-  constexpr __u32 kMask = CAP_TO_MASK(CAP_SYS_TIME);
-  if (((sets.permitted | sets.inheritable) & kMask) == 0) return true;
-  for (__u32* set : {&sets.effective, &sets.permitted, &sets.inheritable}) *set &= ~kMask;
+  __user_cap_data_struct& sets = words[CAP_TO_INDEX(capability)];
+  const __u32 mask = CAP_TO_MASK(capability);
+  if (((sets.permitted | sets.inheritable) & mask) == 0) return true;
+  for (__u32* set : {&sets.effective, &sets.permitted, &sets.inheritable}) *set &= ~mask;
   return ::syscall(SYS_capset, &header, words.data()) == 0;
 }
 
-// At every exec, root regains the capabilities of the bounding set. Changing that set needs
-// CAP_SETPCAP, so a root that lacks it gives up all new privileges instead.
-bool prevent_regaining() {
-  constexpr unsigned long kCapability = CAP_SYS_TIME;
-  if (::prctl(PR_CAPBSET_READ, kCapability, 0UL, 0UL, 0UL) == 0) return true;
-  if (::prctl(PR_CAPBSET_DROP, kCapability, 0UL, 0UL, 0UL) == 0) return true;
-  const bool is_root = ::getuid() == 0 || ::geteuid() == 0;
-  return !is_root || ::prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0;
+// Changing the bounding set needs CAP_SETPCAP. Without it, no_new_privs alone keeps an exec from
+// granting the capability again.
+bool drop_from_bounding_set(unsigned long capability) {
+  return ::prctl(PR_CAPBSET_DROP, capability, 0UL, 0UL, 0UL) == 0 || errno == EPERM;
 }
 
 }  // namespace
 
-bool drop_clock_capability() {
-  return drop_from_own_sets() && prevent_regaining();
+bool drop_host_capabilities() {
+  for (const unsigned capability : std::array<unsigned, 2>{CAP_SYS_BOOT, CAP_SYS_TIME}) {
+    if (!drop_from_own_sets(capability) || !drop_from_bounding_set(capability)) return false;
+  }
+  return ::prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0;
 }
 
 }  // namespace failsim::cli

@@ -18,7 +18,7 @@
 #include "cluster/base/units.h"
 #include "node/base/system_calls.h"
 #include "storage/posix_file.h"
-#include "tools/backend/program/clock_capability.h"
+#include "tools/backend/program/host_capabilities.h"
 #include "tools/backend/program/namespaces.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
@@ -162,8 +162,9 @@ void fork_and_guard(Guarded guarded) {
   }
   fork_and_guard(Guarded::kProgram);
   ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
-  if (!drop_clock_capability())
-    exit_without_running("The program was not started, because CAP_SYS_TIME cannot be dropped.\n");
+  if (!drop_host_capabilities())
+    exit_without_running(
+        "The program was not started, because its privileges cannot be dropped.\n");
   execute(words, environment, Lookup::kAsInShell);
   exit_without_running("The program or its interpreter cannot be started.\n");
 }

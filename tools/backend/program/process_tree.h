@@ -36,7 +36,7 @@ struct Guarding {
 };
 
 // Runs a program, and kills it when the object is destroyed or the creating thread ends. The
-// program lacks the capability to set the computer's clock.
+// program lacks the capabilities to restart the computer and to set its clock.
 class GuardedProgram {
  public:
   GuardedProgram(std::vector<std::string> words, const Environment& changes,

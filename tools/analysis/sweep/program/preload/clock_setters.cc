@@ -2,7 +2,7 @@
 //
 // A time that the program has read is virtual, so it must not reach the computer's clock. A change
 // fails with EPERM, as it does for an ordinary user, and a query goes to the kernel. For programs
-// that bypass this library, see tools/backend/program/clock_capability.h.
+// that bypass this library, see tools/backend/program/host_capabilities.h.
 #include <sys/timex.h>
 
 #include "tools/analysis/sweep/program/preload/shared_clock.h"
