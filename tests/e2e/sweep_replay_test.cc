@@ -71,6 +71,62 @@ TEST_F(SweepReplay, SaysWhyItRunsANewBaseline) {
   EXPECT_PRED2(includes_text, replay("rm -r runs", 3), "does not exist");
 }
 
+TEST_F(SweepReplay, ShowsNoPasswordAndRefusesItsPlaceholder) {
+  cli::replace_file(base_ / "job.sh", R"sh(
+    printf 'Site: '; read site; echo "The site is $site."
+    printf 'BMC password: '; read password; echo "$password $(cat "$FAILSIM_TOKEN_FILE")"
+    cp "$FAILSIM_TOKEN_FILE" token
+    read -r unlabelled
+    failsim group create g; failsim property set group/g Description "$password"; true)sh");
+  const Outcome sweep = shell(
+      "failsim fault sweep --on virtual -n 1 --only 1:refused --answer Site=Berlin "
+      "--answer 'BMC=Tr0ub<&>\"4dor' --answer unlabelled1 --answer Never=unused1 --answer Sure=Y "
+      "-- sh job.sh --password argument1 >printed 2>&1; sed -n 's/^ *again: //p' printed");
+  ASSERT_PRED2(includes_text, sweep.out,
+               "--answer Site=Berlin --answer BMC=__REDACTED__ --answer __REDACTED__ "
+               "--answer __REDACTED__ --answer Sure=Y ")
+      << cli::read_file(base_ / "printed").value();
+  EXPECT_PRED2(includes_text, report_file("baseline.txt"), "BMC password: ************* ****");
+  EXPECT_PRED2(includes_text, report_file("baseline.html"), "__REDACTED__");
+  const Outcome search = shell(
+      "grep -rl -e Tr0ub -e unlabelled1 -e unused1 -e argument1 -f token printed runs/latest/");
+  EXPECT_EQ(search.exit, 1) << search.out << search.err;
+
+  const Outcome pasted = shell(sweep.out);
+  EXPECT_EQ(pasted.exit, 64);
+  EXPECT_PRED2(includes_text, pasted.err, "Replace the placeholder");
+}
+
+TEST_F(SweepReplay, KeepsItsBaselineUnlessAShownAnswerHasChanged) {
+  cli::replace_file(base_ / "job.sh",
+                    "printf . >> count; printf Site:; read site; echo $site; printf Password:; "
+                    "read password; failsim group create g; true");
+  line_ = shell(
+              "failsim fault sweep --on virtual -n 1 --only 1:refused --answer Berlin --answer "
+              "swordfish -- sh job.sh | sed -n 's/^ *again: //p' | sed s/__REDACTED__/swordfish/")
+              .out;
+  EXPECT_PRED2(includes_text, replay("true", 1), "--answer Berlin --answer __REDACTED__ ");
+  line_.replace(line_.find("Berlin"), 6, "Paris");
+  EXPECT_PRED2(includes_text, replay("true", 3), "the answers have changed");
+}
+
+TEST(Secrets, MasksASecretThatArrivesInPieces) {
+  cli::sweep::Secrets secrets;
+  secrets.add("swordfish");
+  std::string output = "It is sword";
+  EXPECT_EQ(secrets.mask(output), 6U);
+  output += "fish.";
+  EXPECT_EQ(secrets.mask(output, 11), output.size());
+  EXPECT_EQ(output, "It is *********.");
+}
+
+TEST(Secrets, LeavesTheWordsAndNumbersOfAResultIntact) {
+  cli::sweep::Secrets secrets;
+  for (const char* secret : {"pass", "complete", "1700000000"}) secrets.add(secret);
+  const std::string result = R"({"verdict":"pass","ended":"complete","time":1700000000123})";
+  EXPECT_EQ(secrets.redacted_text(result), result);
+}
+
 TEST_F(SweepReplay, NoticesChangesInAScriptsFolderButNotNewLogs) {
   cli::sweep::Options options;
   options.script.emplace().file = base_ / "job.ps1";

@@ -118,6 +118,21 @@ class Quick(ScriptTest):
         self.assertEqual((careless["outcome"], careless["exit"]), ("false-success", 0))
         self.assertFalse((self.folder / "left").exists())
 
+    def test_no_answer_to_a_hidden_prompt_is_in_the_report(self):
+        script = """param([Parameter(Mandatory)] [securestring] $Key, [Parameter(Mandatory)] [pscredential] $Login)
+            $site, $masked, $secure = (Read-Host Site), (Read-Host A -MaskInput), (Read-Host B -AsSecureString)
+            $same = Get-Credential
+            foreach ($one in $Key, $Login.Password, $secure, $same.Password) { [Net.NetworkCredential]::new('', $one).Password }
+            $masked
+            exit 7"""
+        answers = "hidden1", "admin", "hidden2", "Berlin", "hidden3", "hidden4", "hidden5"
+        ended = self.failsim("run", script, *(word for answer in answers for word in ("--answer", answer)))
+        self.assertEqual(ended.returncode, 7, ended.stdout + ended.stderr)
+        report = {file.name: file.read_text() for file in (self.folder / "runs/latest").iterdir()}
+        for name, text in {**report, "the terminal": ended.stdout + ended.stderr}.items():
+            self.assertNotRegex(text, r"hidden\d", name)
+        self.assertIn("--answer admin --answer __REDACTED__ --answer Berlin", report["report.html"])
+
     def test_script_continues_in_its_startup_task(self):
         options = ("--run-on", "HV03", "--only", "announceShutdown/HV03:source-dies-before",
                    "--only", "restartNode/HV03:node-never-returns")

@@ -70,12 +70,14 @@ std::vector<Argument> sweep_run_arguments() {
   return arguments;
 }
 
-std::string replay_words(const Context& context, const Arguments& arguments) {
+// The answers are left out, because only the runs reveal which of them are passwords.
+std::string replay_words(const Context& context, const Arguments& arguments,
+                         const sweep::Secrets& secrets) {
   std::vector<std::string> words;
   if (!context.options().directory.empty()) words = {"--dir", context.options().directory};
   for (const Argument& argument : sweep_run_arguments()) {
     const std::string name = argument.name.substr(argument.name.find("--"));
-    if (!arguments.given(name)) continue;
+    if (!arguments.given(name) || name == "--answer") continue;
     if (argument.kind == Argument::Kind::kFlag) {
       words.push_back(name);
       continue;
@@ -84,12 +86,28 @@ std::string replay_words(const Context& context, const Arguments& arguments) {
   }
   if (arguments.flag("--rerun")) words.emplace_back("--rerun");
   if (arguments.given(kCommandArgument)) words.emplace_back("--");
-  std::ranges::copy(arguments.all(kCommandArgument), std::back_inserter(words));
+  for (const std::string& word : arguments.all(kCommandArgument))
+    words.push_back(secrets.redacted_argument(word));
   for (std::string& word : words) word = sweep::pastable_word(word);
   return boost::join(words, " ");
 }
 
+void refuse_placeholders(const Arguments& arguments) {
+  for (const std::string name : {"--answer", "--setup", "--check", kCommandArgument}) {
+    for (const std::string& value : arguments.all(name)) {
+      if (value.find(sweep::kRedacted) == std::string::npos) continue;
+      fail_usage(
+          (name.starts_with("--") ? "The value of " + name : "An argument after `--`") +
+              " contains " + sweep::kRedacted +
+              ", the placeholder for a password or another text that a report must not show.",
+          "Replace the placeholder with what you gave in the original command.");
+    }
+  }
+}
+
 void read_program(const Arguments& arguments, const std::string& verb, sweep::Options& options) {
+  refuse_placeholders(arguments);
+  options.secrets->add_from_arguments(arguments.all(kCommandArgument));
   for (const std::string& answer : arguments.all("--answer")) {
     const std::size_t equals = answer.find('=');
     options.answers.push_back(
@@ -196,7 +214,7 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
   options.time_limit = context.options().time_limit;
   if (!context.options().directory.empty()) options.directory = context.directory();
   options.runs = arguments.text("--report");
-  options.replay = replay_words(context, arguments);
+  options.replay = replay_words(context, arguments, *options.secrets);
   options.build = std::string(FAILSIM_VERSION " ").append(build_commit());
   read_cluster(context, as_arguments_of_up(arguments), options);
   return options;

@@ -72,6 +72,7 @@ add_library(sweep STATIC
   replay/request_log.cc
   run_account.cc
   runner.cc
+  secrets.cc
   single_run.cc
   sweep.cc)
 target_link_libraries(sweep PUBLIC guest_program watch report)

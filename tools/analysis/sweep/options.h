@@ -4,10 +4,12 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "tools/analysis/sweep/secrets.h"
 #include "tools/backend/client/directory.h"
 
 namespace failsim::cli::sweep {
@@ -45,6 +47,8 @@ struct Options {
   std::optional<ScriptOptions> script;
   std::vector<PromptAnswer> answers;
   std::optional<Mocks> mocks;
+  // The runs add to the secrets, so they can change even if the options are constant.
+  std::shared_ptr<Secrets> secrets = std::make_shared<Secrets>();
 
   // Creates and starts a cluster whose nodes intercept requests. It must end with this process.
   // A virtual cluster starts at the given Unix time.
@@ -76,7 +80,7 @@ struct Options {
   std::uint64_t shards = 1;
 
   fs::path runs;       // where the directory of the report is created
-  std::string replay;  // the words that follow `--only CASE` in the command that repeats a run
+  std::string replay;  // the words that follow the answers in the command that repeats a run
   // This is the directory of an earlier report, whose baseline is used if it is still valid.
   std::optional<fs::path> recorded;
   std::string imported;  // This is the text of the imported files.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/algorithm/string/trim.hpp>
+
 #include "node/api/render.h"
 #include "tools/analysis/sweep/driver/environment.h"
 #include "tools/analysis/sweep/driver/invariants.h"
@@ -45,6 +47,14 @@ bool is_in_cluster(const PerformedFault& fault) {
   return !fault.ids.empty() || fault.effect == PerformedFault::Effect::kHindersWork;
 }
 
+void add_cluster_secrets(const ClusterDirectory& directory, Secrets& secrets) {
+  secrets.add(boost::trim_copy(read_own_file(directory.token_file()).value_or("")));
+  const auto winrm = parse_object(read_own_file(directory.winrm_file()).value_or(""));
+  if (!winrm) return;
+  for (const json::value& account : array_in(*winrm, "accounts"))
+    secrets.add(text_in(account.as_object(), "password"));
+}
+
 }  // namespace
 
 Runner::Runner(const Options& options, const ClusterDirectory& directory, const fs::path& folder)
@@ -52,6 +62,7 @@ Runner::Runner(const Options& options, const ClusterDirectory& directory, const 
       folder_(folder),
       client_(directory, directory.description().value(), options.time_limit),
       environment_(environment_for(client_, folder)) {
+  add_cluster_secrets(directory, *options.secrets);
   run_setup(client_, options, environment_, folder);
   set_computer_name(environment_, client_.directory());  // The set-up may have evicted a node.
   program_ =

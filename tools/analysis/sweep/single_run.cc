@@ -61,7 +61,7 @@ SingleRunEnd report_single_run(const Options& options, const std::vector<std::st
                                Trial trial) {
   trial.replay = "failsim run ";
   for (const std::string& fault : faults) trial.replay += "--fault " + pastable_word(fault) + " ";
-  trial.replay += options.replay;
+  trial.replay += replay_options(options);
   if (trial.faults.empty()) {
     trial.name = faults.empty() ? "run" : boost::join(faults, ", ");
     trial.when = faults.empty() ? "without faults" : "with " + trial.name;
@@ -72,9 +72,9 @@ SingleRunEnd report_single_run(const Options& options, const std::vector<std::st
     output += printable(run->program.output);
     if (run->other_copy) output += printable(run->other_copy->output);
   }
-  trial.fields = {
-      {"output", output},
-      {"request_log", save_request_log(report.folder(), 1, request_log_of(trial.runs)).string()}};
+  const json::object log = options.secrets->redacted(request_log_of(trial.runs));
+  trial.fields = {{"output", output},
+                  {"request_log", save_request_log(report.folder(), 1, log).string()}};
   add_accounts(trial);
   const json::object row = report.finish_single_run(trial);
   return {row, exit_code_of_run(options, trial, row)};
@@ -86,6 +86,7 @@ Preparation prepare_for_case(const Options& options, const Trials& trials, Runne
   try {
     return trials.prepare(runner, runner, runs);
   } catch (Failure& failure) {
+    failure.error.message = options.secrets->redacted_text(failure.error.message);
     const json::object result = Report(options).finish_without_baseline(
         addresses_of(runs), Ending::kBaselineFailed, failure.error.message);
     failure.error.next =

@@ -28,7 +28,7 @@ constexpr std::size_t kMostLaterCases = 100'000;
 std::optional<RecordedSweep> usable_recording(const Options& options,
                                               const json::object& fingerprint) {
   if (!options.recorded) return std::nullopt;
-  Result<RecordedSweep> recorded = load_recorded_sweep(*options.recorded, fingerprint);
+  Result<RecordedSweep> recorded = load_recorded_sweep(*options.recorded, fingerprint, options);
   if (recorded) return recorded.take();
   // Unlike the progress, this is also printed with --output json.
   std::cerr << "A new baseline is needed, because " << as_one_line(recorded.error().message)
@@ -50,7 +50,8 @@ class Sweep {
       return {finish(is_failing_fast_ ? Ending::kFailFast : Ending::kBudget)};
     } catch (const Interrupted&) {
       return {finish(Ending::kInterrupted)};
-    } catch (const Failure& failure) {
+    } catch (Failure& failure) {
+      failure.error.message = options_.secrets->redacted_text(failure.error.message);
       if (interruption_.has_happened()) return {finish(Ending::kInterrupted)};
       return {
           finish(preparation_ ? Ending::kError : Ending::kBaselineFailed, failure.error.message),
@@ -71,7 +72,7 @@ class Sweep {
       progress_.say(std::string(options_.script ? "The script" : "The command") +
                     " passed twice without faults.");
     }
-    save_preparation(report_.folder(), *preparation_, fingerprint_);
+    save_preparation(report_.folder(), *preparation_, fingerprint_, options_);
   }
 
   std::vector<Case> first_cases() {
@@ -124,7 +125,7 @@ class Sweep {
     std::list<Run> runs;
     Trial trial = trials_.perform({.faults = faults}, &*preparation_, runner, runs);
     trial.replay = replay_line(options_, name, report_.folder());
-    const json::object log = request_log_of(trial.runs);
+    const json::object log = options_.secrets->redacted(request_log_of(trial.runs));
     trial.fields["request_log"] = save_request_log(report_.folder(), number, log).string();
     if (recorded_) trial.fields["replayed"] = compare_with_recorded(*recorded_, name, log);
     json::object row = report_.add_run(number, trial);

@@ -32,8 +32,9 @@ void run_setup(const Client& client, const Options& options, const Environment& 
                const fs::path& folder) {
   if (options.setup.empty()) return;
   RunClock clock(client.directory());
-  const ProgramEnd end = run_command({"sh", "-c", options.setup}, environment,
-                                     auxiliary_time_limit(options), clock, folder);
+  const ProgramEnd end =
+      run_command({"sh", "-c", options.setup}, environment, auxiliary_time_limit(options), clock,
+                  folder, *options.secrets);
   if (end.exit != 0) fail(Code::kInvalidState, "The command of --setup " + ending_text(end), "");
 }
 
@@ -62,9 +63,9 @@ std::vector<Problem> failed_checks(RunClock& clock, const Options& options, Envi
   std::vector<Problem> problems;
   environment["FAILSIM_SWEEP_EXIT"] = std::to_string(exit);
   for (const std::string& check : options.checks) {
-    const ProgramEnd end =
-        run_command({"sh", "-c", check}, environment,
-                    options.timeout.value_or(auxiliary_time_limit(options)), clock, folder);
+    const ProgramEnd end = run_command({"sh", "-c", check}, environment,
+                                       options.timeout.value_or(auxiliary_time_limit(options)),
+                                       clock, folder, *options.secrets);
     if (end.exit != 0)
       problems.push_back(
           {"check " + check, "the check `" + shortened(check) + "` " + ending_text(end)});

@@ -77,11 +77,11 @@ class CommandProgram : public Program {
       Environment environment = with_clock(start.environment, clock, folder_);
       if (options_.answers.empty() && start.input == CommandInput::kEmpty)
         return std::make_unique<RunningCommand>(options_.command, environment, std::nullopt);
-      PromptPipe prompts(options_.answers, start.input);
+      PromptPipe prompts(options_, start.input);
       environment[preload::kPromptPipeVariable] = std::to_string(prompts.inode());
       return std::make_unique<RunningCommand>(options_.command, environment, std::move(prompts));
     };
-    return supervise(launch, clock, start);
+    return supervise(launch, clock, start, *options_.secrets);
   }
 
  private:
@@ -96,14 +96,15 @@ std::unique_ptr<Program> command_program(const Options& options, const fs::path&
 }
 
 ProgramEnd run_command(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit, RunClock& clock, const fs::path& folder) {
+                       std::chrono::milliseconds limit, RunClock& clock, const fs::path& folder,
+                       Secrets& secrets) {
   ProgramStart start;
   start.limit = limit;
   const auto launch = [&](std::size_t /*index*/) {
     return std::make_unique<RunningCommand>(words, with_clock(environment, clock, folder),
                                             std::nullopt);
   };
-  return supervise(launch, clock, start).front();
+  return supervise(launch, clock, start, secrets).front();
 }
 
 }  // namespace failsim::cli::sweep

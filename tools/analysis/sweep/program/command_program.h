@@ -16,6 +16,6 @@ std::unique_ptr<Program> command_program(const Options& options,
 // Runs an auxiliary command, such as that of --check, on the cluster's clock and without input.
 ProgramEnd run_command(const std::vector<std::string>& words, const Environment& environment,
                        std::chrono::milliseconds limit, RunClock& clock,
-                       const std::filesystem::path& folder);
+                       const std::filesystem::path& folder, Secrets& secrets);
 
 }  // namespace failsim::cli::sweep

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <string_view>
@@ -15,6 +16,7 @@
 namespace failsim::cli::sweep {
 
 class RunClock;
+class Secrets;
 
 inline constexpr std::size_t kMostOutputBytes = std::size_t{16} << 20;
 
@@ -55,6 +57,7 @@ struct ProgramEnd {
   std::string prompt;       // This is the question that had no answer.
   std::string stop_detail;  // If it is set, ending_text() returns it.
   bool has_met_end_of_input = false;
+  std::set<std::string> answers = {};  // The prompts got these. They may be passwords.
 
   std::chrono::milliseconds limit{0};
   std::chrono::milliseconds duration{0};  // The RunClock measures this and the limit.

@@ -35,10 +35,10 @@ std::string prompt_in(std::string shown) {
 
 }  // namespace
 
-PromptPipe::PromptPipe(const std::vector<PromptAnswer>& answers, CommandInput input)
-    : answers_(answers),
-      has_answers_(!answers.empty()),
-      ends_when_read_(answers.empty() && input == CommandInput::kEndsWhenRead) {
+PromptPipe::PromptPipe(const Options& options, CommandInput input)
+    : answers_(options),
+      has_answers_(!options.answers.empty()),
+      ends_when_read_(options.answers.empty() && input == CommandInput::kEndsWhenRead) {
   int ends[2];
   struct stat status = {};
   if (::pipe2(ends, O_CLOEXEC) != 0 || ::fstat(ends[0], &status) != 0)
@@ -64,12 +64,13 @@ void PromptPipe::serve(pid_t root, ProgramEnd& end, const std::function<void()>&
     write_end_ = {};
     return;
   }
-  const std::optional<std::string> answer = answers_.take(prompt_in(shown));
+  const std::optional<std::string> answer = answers_.take(prompt_in(shown), false);
   if (!answer) {
     end.stopped = StopReason::kPrompt;
     end.prompt = prompt_in(shown);
     return;
   }
+  end.answers.insert(*answer);
   const std::string line = *answer + "\n";
   if (::write(write_end_.get(), line.data(), line.size()) != std::ssize(line))
     fail_usage("The value of --answer is too long for a pipe.", "");

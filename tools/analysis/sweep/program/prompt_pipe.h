@@ -13,7 +13,7 @@ namespace failsim::cli::sweep {
 
 class PromptPipe {
  public:
-  PromptPipe(const std::vector<PromptAnswer>& answers, CommandInput input);
+  PromptPipe(const Options& options, CommandInput input);
 
   int input() const { return read_end_.get(); }
   ino_t inode() const { return inode_; }

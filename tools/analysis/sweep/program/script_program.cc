@@ -18,10 +18,7 @@ namespace {
 class ScriptCopy : public RunningCopy {
  public:
   ScriptCopy(const Options& options, JsonSocket& socket, pid_t root)
-      : is_strict_(options.script->is_strict),
-        answers_(options.answers),
-        socket_(socket),
-        root_(root) {
+      : is_strict_(options.script->is_strict), answers_(options), socket_(socket), root_(root) {
     socket_.send({{"run", true}});
   }
 
@@ -52,15 +49,20 @@ class ScriptCopy : public RunningCopy {
       end.output += plain(message.at("output"));
       if (message.contains("booted")) end.continued_on.push_back(plain(message.at("booted")));
     } else if (message.contains("prompt")) {
-      answer(plain(message.at("prompt")), message.at("is_stuck").as_bool(), end);
+      answer(message, end);
     } else {
       note_end(message, end);
     }
   }
 
-  void answer(const std::string& prompt, bool is_stuck, ProgramEnd& end) {
-    const std::optional<std::string> text = answers_.take(prompt);
-    if (text && !is_stuck) return socket_.send({{"answer", *text}});
+  void answer(const json::object& message, ProgramEnd& end) {
+    const std::string prompt = plain(message.at("prompt"));
+    const std::optional<std::string> text =
+        answers_.take(prompt, message.at("is_secret").as_bool());
+    if (text && !message.at("is_stuck").as_bool()) {
+      end.answers.insert(*text);
+      return socket_.send({{"answer", *text}});
+    }
     end.stopped = StopReason::kPrompt;
     end.prompt = prompt;
   }
@@ -118,7 +120,7 @@ class ScriptProgram : public Program {
         [this](std::size_t copy) {
           return std::make_unique<ScriptCopy>(options_, worker_->socket(copy), roots_.at(copy));
         },
-        clock, start);
+        clock, start, *options_.secrets);
   }
 
  private:

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 #include <mutex>
+#include <utility>
 
 #include <poll.h>
 #include <sys/eventfd.h>
@@ -12,6 +13,7 @@
 #include "storage/posix_file.h"
 #include "tools/analysis/sweep/program/process_status.h"
 #include "tools/analysis/sweep/run_clock.h"
+#include "tools/analysis/sweep/secrets.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -39,8 +41,9 @@ class SpinDetector {
 
 class Supervision {
  public:
-  Supervision(const LaunchCopy& launch, RunClock& clock, const ProgramStart& start)
-      : launch_(launch), clock_(clock), start_(start), copies_(start.copies) {}
+  Supervision(const LaunchCopy& launch, RunClock& clock, const ProgramStart& start,
+              Secrets& secrets)
+      : launch_(launch), clock_(clock), start_(start), secrets_(secrets), copies_(start.copies) {}
   ~Supervision() {
     for (const RunClock::AlarmId alarm : alarms_) clock_.cancel(alarm);
   }
@@ -75,6 +78,7 @@ class Supervision {
     SpinDetector spin;
     bool is_over = false;
     ProgramEnd end;
+    std::size_t passed_on = 0;  // This many bytes of the output have gone to on_output.
   };
 
   void begin() {
@@ -133,9 +137,28 @@ class Supervision {
     if (end.output.size() > mark.offset) {
       if (end.output_marks.empty() || end.output_marks.back().time_ns != mark.time_ns)
         end.output_marks.push_back(mark);
-      if (start_.on_output) start_.on_output(std::string_view(end.output).substr(mark.offset));
+      pass_on(copy, secrets_.mask(end.output, mark.offset));
     }
     if (end.exit || end.stopped != StopReason::kNone) finish(copy, end.stopped);
+  }
+
+  void pass_on(Copy& copy, std::size_t until) {
+    if (!start_.on_output || until <= copy.passed_on) return;
+    const std::size_t from = std::exchange(copy.passed_on, until);
+    start_.on_output(std::string_view(copy.end.output).substr(from, until - from));
+  }
+
+  // An earlier prompt may have displayed an answer that turned out to be a password only later.
+  void settle_secrets(Copy& copy) {
+    ProgramEnd& end = copy.end;
+    for (std::string* text : {&end.output, &end.prompt, &end.stop_detail}) secrets_.mask(*text);
+    for (std::vector<std::string>* texts : {&end.errors, &end.warnings}) {
+      for (std::string& text : *texts) secrets_.mask(text);
+    }
+    pass_on(copy, end.output.size());
+    for (const std::string& answer : end.answers) {
+      if (end.output.find(answer) != std::string::npos) secrets_.declare_public(answer);
+    }
   }
 
   void check_spinning(Copy& copy) {
@@ -172,6 +195,7 @@ class Supervision {
     end.is_time_exact = clock_.is_exact();
     end.real_time_waits = clock_.real_time_waits();
     if (copy.running && !end.exit) copy.running->kill();
+    settle_secrets(copy);
     copy.watch.reset();
     copy.is_over = true;
   }
@@ -179,6 +203,7 @@ class Supervision {
   const LaunchCopy& launch_;
   RunClock& clock_;
   const ProgramStart& start_;
+  Secrets& secrets_;
   const pid_t thread_ = current_thread_id();
   const FileDescriptor launched_{::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
   const std::chrono::steady_clock::time_point real_began_ = std::chrono::steady_clock::now();
@@ -193,8 +218,8 @@ class Supervision {
 }  // namespace
 
 std::vector<ProgramEnd> supervise(const LaunchCopy& launch, RunClock& clock,
-                                  const ProgramStart& start) {
-  return Supervision(launch, clock, start).run();
+                                  const ProgramStart& start, Secrets& secrets) {
+  return Supervision(launch, clock, start, secrets).run();
 }
 
 }  // namespace failsim::cli::sweep

@@ -30,8 +30,9 @@ class RunningCopy {
 // Starts the copy with this index. It is called during a turn of the RunClock.
 using LaunchCopy = std::function<std::unique_ptr<RunningCopy>(std::size_t index)>;
 
-// Returns when every copy has exited or was stopped.
+// Returns when every copy has exited or was stopped. It masks the secrets in what the program
+// prints, and declares the answers public that the output still shows.
 std::vector<ProgramEnd> supervise(const LaunchCopy& launch, RunClock& clock,
-                                  const ProgramStart& start);
+                                  const ProgramStart& start, Secrets& secrets);
 
 }  // namespace failsim::cli::sweep

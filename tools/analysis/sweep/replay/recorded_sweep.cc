@@ -3,6 +3,7 @@
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "tools/analysis/sweep/program/answers.h"
 #include "tools/analysis/sweep/replay/fingerprint.h"
 #include "tools/analysis/sweep/replay/request_log.h"
 #include "tools/analysis/sweep/report/result.h"
@@ -53,23 +54,27 @@ std::map<std::string, fs::path> request_logs_in(const fs::path& report) {
 }  // namespace
 
 void save_preparation(const fs::path& report, const Preparation& preparation,
-                      const json::object& fingerprint) {
+                      const json::object& fingerprint, const Options& options) {
+  const std::vector<std::string> answers = shown_answers(options);
   json::array cases;
   for (const Case& one : preparation.cases) cases.push_back(case_to_json(one));
-  write_for_replay(report / kPreparationFile,
-                   {{"fingerprint", fingerprint},
-                    {"baseline", baseline_to_json(preparation.baseline)},
-                    {"duration_ms", preparation.usual.on_cluster_clock.count()},
-                    {"real_ms", preparation.usual.real.count()},
-                    {"reads_input", preparation.reads_input},
-                    {"missing_commands", json::array(preparation.missing_commands.begin(),
-                                                     preparation.missing_commands.end())},
-                    {"cases", std::move(cases)},
-                    {"shown", preparation.shown},
-                    {"start_time_ns", preparation.start_time_ns}});
+  json::object content = options.secrets->redacted(
+      {{"answers", json::array(answers.begin(), answers.end())},
+       {"baseline", baseline_to_json(preparation.baseline)},
+       {"duration_ms", preparation.usual.on_cluster_clock.count()},
+       {"real_ms", preparation.usual.real.count()},
+       {"reads_input", preparation.reads_input},
+       {"missing_commands",
+        json::array(preparation.missing_commands.begin(), preparation.missing_commands.end())},
+       {"cases", std::move(cases)},
+       {"shown", preparation.shown},
+       {"start_time_ns", preparation.start_time_ns}});
+  content["fingerprint"] = fingerprint;
+  write_for_replay(report / kPreparationFile, content);
 }
 
-Result<RecordedSweep> load_recorded_sweep(const fs::path& report, const json::object& fingerprint) {
+Result<RecordedSweep> load_recorded_sweep(const fs::path& report, const json::object& fingerprint,
+                                          const Options& options) {
   const fs::path file = report / kPreparationFile;
   const Error unreadable{Code::kInvalidData, report.string() + " is damaged or unreadable", ""};
   try {
@@ -77,6 +82,12 @@ Result<RecordedSweep> load_recorded_sweep(const fs::path& report, const json::ob
     const json::object stored = read_for_replay(file);
     if (const auto change = what_has_changed(stored.at("fingerprint").as_object(), fingerprint))
       return Error{Code::kInvalidState, *change, ""};
+    if (!adopt_shown_answers(options, texts_at(stored, "answers")))
+      return Error{Code::kInvalidState, "the answers have changed", ""};
+    for (const char* key : {"baseline", "cases"}) {
+      if (json::serialize(stored.at(key)).find(kRedacted) != std::string::npos)
+        return Error{Code::kInvalidState, "a secret was removed from the recorded one", ""};
+    }
     // The link runs/latest is about to point to the new report.
     return RecordedSweep{preparation_in(stored), request_logs_in(fs::canonical(report))};
   } catch (const Failure&) {

@@ -9,6 +9,7 @@
 #include "tools/analysis/sweep/driver/time_limit.h"
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/judge/baseline.h"
+#include "tools/analysis/sweep/options.h"
 
 namespace failsim::cli::sweep {
 
@@ -29,9 +30,10 @@ struct RecordedSweep {
 };
 
 void save_preparation(const fs::path& report, const Preparation& preparation,
-                      const json::object& fingerprint);
+                      const json::object& fingerprint, const Options& options);
 // If the report is missing, damaged or out of date, the error's message is a clause that says so.
-Result<RecordedSweep> load_recorded_sweep(const fs::path& report, const json::object& fingerprint);
+Result<RecordedSweep> load_recorded_sweep(const fs::path& report, const json::object& fingerprint,
+                                          const Options& options);
 
 // Writes the request log of a run into the report, and returns the file.
 fs::path save_request_log(const fs::path& report, std::size_t number, const json::object& log);

@@ -2,6 +2,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "tools/analysis/sweep/program/answers.h"
 
 namespace failsim::cli::sweep {
 
@@ -25,10 +26,17 @@ std::string pastable_word(std::string_view word) {
   return quoted + "'";
 }
 
+std::string replay_options(const Options& options) {
+  std::string words;
+  for (const std::string& answer : shown_answers(options))
+    words += "--answer " + pastable_word(answer) + " ";
+  return words + options.replay;
+}
+
 std::string replay_line(const Options& options, const std::string& name, const fs::path& report) {
   const fs::path as_typed = options.runs / report.filename();
   return "failsim fault sweep --only " + pastable_word(name) + " --baseline " +
-         pastable_word(as_typed.string()) + " " + options.replay;
+         pastable_word(as_typed.string()) + " " + replay_options(options);
 }
 
 }  // namespace failsim::cli::sweep

@@ -12,6 +12,9 @@ namespace failsim::cli::sweep {
 // and pasted.
 std::string pastable_word(std::string_view word);
 
+// Returns the options and arguments that repeat a run, with placeholders for secrets.
+std::string replay_options(const Options& options);
+
 // `name` is the name of the case, and `report` has the baseline.
 std::string replay_line(const Options& options, const std::string& name, const fs::path& report);
 

@@ -76,7 +76,7 @@ std::vector<fs::path> source_folders(const Options& options) {
 std::string reported_command(const Options& options) {
   std::string text = options.script ? shell_word(options.script->file.string()) : "";
   for (const std::string& word : options.script ? options.script->arguments : options.command)
-    text += (text.empty() ? "" : " ") + shell_word(word);
+    text += (text.empty() ? "" : " ") + shell_word(options.secrets->redacted_argument(word));
   return characters_in(text) ? text : as_lines(text);  // JSON must be valid UTF-8.
 }
 
@@ -204,7 +204,7 @@ Report::Report(const Options& options)
       baseline_(baseline_json({})) {}
 
 std::string Report::write(const std::string& name, const std::string& content) const {
-  return write_report_file(folder_ / name, content);
+  return write_report_file(folder_ / name, options_.secrets->redacted_text(content));
 }
 
 json::array Report::problems_json(const std::vector<Problem>& problems) const {
@@ -289,7 +289,7 @@ json::object Report::row_of(const Trial& trial) const {
       {"replay", trial.replay}};
   add_program_fields(trial, row);
   for (const auto& [key, value] : trial.fields) row[key] = value;
-  return row;
+  return options_.secrets->redacted(std::move(row));
 }
 
 std::string Report::write_output(const std::string& stem,
@@ -345,7 +345,7 @@ json::object Report::finish(std::uint64_t not_run, Ending ending, const std::str
       {"runs", std::move(runs)}};
   add_environment_fields(options_, result);
   add_totals(result);
-  return write_result_files(std::move(result), folder_);
+  return write_result_files(options_.secrets->redacted(std::move(result)), folder_);
 }
 
 json::object Report::finish_without_baseline(const std::vector<const Run*>& runs, Ending ending,
@@ -372,7 +372,7 @@ json::object Report::finish_single_run(const Trial& trial) {
   const std::string page = write(kFirstPage, html::run_page(row, trial.runs, sources_, false));
   row["page"] = page;
   row["report"] = page;
-  return row;
+  return options_.secrets->redacted(std::move(row));
 }
 
 json::object write_merged_report(const std::vector<std::string>& files, const fs::path& runs) {

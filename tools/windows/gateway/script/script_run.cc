@@ -97,6 +97,7 @@ void ScriptRun::handle(const json::object& message, const Computer& computer) {
     cli::fail(Code::kInvalidData, "The script has written to the channel of its sandbox.", "");
   if (message.contains("prompt")) {
     return sweep_.send({{"prompt", as_one_line(cli::plain(message.at("prompt")))},
+                        {"is_secret", cli::flag_in(message, "is_secret")},
                         {"is_stuck", ++prompts_since_request_ > kMostPromptsInRow}});
   }
   prompts_since_request_ = 0;

@@ -116,7 +116,7 @@ class JobConsole : PSHostUserInterface {
             throw [JobConsole]::Unanswered()
         }
         $this.Write($prompt)
-        $line = $this.AsksSweep ? (windows\Request-Answer $this.LastText) : [Console]::In.ReadLine()
+        $line = $this.AsksSweep ? (windows\Request-Answer $this.LastText $isSecret) : [Console]::In.ReadLine()
         if ($null -eq $line) { throw [JobConsole]::Unanswered() }
         $this.Out.Writer.WriteLine($isSecret ? '*' * $line.Length : $line)
         return $line
@@ -135,6 +135,11 @@ class JobConsole : PSHostUserInterface {
             if ($type -eq 'SecureString') { $answers[$name] = $this.AskSecret("${name}: ") }
             elseif ($type -eq 'PSCredential') {
                 $answers[$name] = $this.PromptForCredential($caption, $message, '', '')
+            }
+            elseif ($type -eq 'SecureString[]') {
+                $answers[$name] = @(for ($index = 0; ($secret = $this.AskSecret("$name[$index]: ")).Length; $index++) {
+                        $secret
+                    })
             }
             elseif ($type.EndsWith('[]')) {
                 $answers[$name] = @(for ($index = 0; ($line = $this.Ask("$name[$index]: ", $false)); $index++) {
@@ -160,7 +165,14 @@ class JobConsole : PSHostUserInterface {
         return $default
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target) {
-        return [pscredential]::new($user ? $user : $this.Ask('User: ', $false), $this.AskSecret('Password: '))
+        if ($user -or -not $this.AsksSweep) {
+            return [pscredential]::new($user ? $user : $this.Ask('User: ', $false), $this.AskSecret('Password: '))
+        }
+        # One --answer may serve both prompts, so the sweep must know the password before the user name is displayed.
+        $this.Write('User: ')
+        $user, $password = (windows\Request-Answer User $false), (windows\Request-Answer Password $true)
+        $this.WriteLine("$user`nPassword: $('*' * $password.Length)")
+        return [pscredential]::new($user, [Net.NetworkCredential]::new('', $password).SecurePassword)
     }
     [pscredential] PromptForCredential([string] $caption, [string] $message, [string] $user, [string] $target,
         [PSCredentialTypes] $types, [PSCredentialUIOptions] $options) {

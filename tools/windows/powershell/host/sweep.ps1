@@ -10,10 +10,10 @@ function Initialize-SweepRun([int] $Copy) {
 }
 
 # Returns the value of --answer for a prompt. Without one, the script is stopped.
-function Request-Answer([string] $Prompt) {
+function Request-Answer([string] $Prompt, [bool] $IsSecret) {
     Add-MissingFromError $global:Error
     $line = ($Prompt -replace '\s+', ' ').Trim(': '.ToCharArray())
-    (Request-Reply @{ prompt = $line.Substring([math]::Max(0, $line.Length - 2000)) }).answer
+    (Request-Reply @{ prompt = $line.Substring([math]::Max(0, $line.Length - 2000)); is_secret = $IsSecret }).answer
 }
 
 # Ends the script as the end of its process would. A powershell.exe that the script has called ends alone.
