@@ -33,7 +33,7 @@ class WriteBatch;
 namespace failsim {
 
 // tests/e2e/stores/README.md lists the formats.
-inline constexpr std::uint32_t kStoreFormat = 14;
+inline constexpr std::uint32_t kStoreFormat = 15;
 
 struct RocksStoreOptions {
   rocksdb::Env* env = nullptr;  // of the caller, for tests; null = the machine's

@@ -76,9 +76,7 @@ std::optional<Error> switch_name_refused(const std::string& name) {
 void reconnect_vms(Change& change, NodeId node, const std::string& from, const std::string& to) {
   for (const pb::Vm* vm : change.state().groups_on(node)) {
     if (vm->only_group()) continue;
-    Result<HardwareEdit> begun = begin_edit(change.state(), *vm);
-    if (!begun) continue;  // Its hardware is JSON with an error, which no request can change.
-    HardwareEdit edit = begun.take();
+    HardwareEdit edit = begin_edit(change.state(), *vm);
     bool has_changed = edit.first_switch == from;
     if (has_changed) edit.first_switch = to;
     for (pb::Adapter& adapter : *edit.settings().mutable_adapters()) {

@@ -41,7 +41,6 @@
 #include "cluster/apply/vm_settings.h"
 #include "cluster/apply/volume.h"
 #include "cluster/state/configuration.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
@@ -65,20 +64,12 @@ std::optional<Error> unclustered_refusal(const ClusterState& state, const pb::Re
 }
 
 void perform(Change& change, const pb::Request& request) {
-  // As a program does that does not know it.
-  const bool is_known =
-      (change.version() >= ApplyVersion::kOutages || !needs_level_13(request)) &&
-      (change.version() >= ApplyVersion::kConfiguration || !needs_level_11(request)) &&
-      (change.version() >= ApplyVersion::kHardware || !needs_level_10(request)) &&
-      (change.version() >= ApplyVersion::kTimedOperations || !needs_level_7(request));
   if (const auto error = unclustered_refusal(change.state(), request)) return change.refuse(*error);
-  if (change.version() >= ApplyVersion::kOutages) {
-    if (const auto error = unmet_need_of(change.state(), request)) return change.refuse(*error);
-  }
+  if (const auto error = unmet_need_of(change.state(), request)) return change.refuse(*error);
   if (const pb::Node* host = change.state().node(change.command().unacknowledged_by()))
     return change.refuse(not_acknowledged_by(*host));
   if (auto error = unregistered_refusal(change.state(), request)) return change.refuse(*error);
-  switch (is_known ? request.body_case() : pb::Request::BODY_NOT_SET) {
+  switch (request.body_case()) {
     case pb::Request::kCreateVm:
       return apply_create_vm(change, request.create_vm());
     case pb::Request::kDeleteVm:
@@ -244,11 +235,8 @@ void use_known_names(const ClusterState& state, google::protobuf::Message& body)
 
 void use_known_names(const ClusterState& state, pb::Request::SetProperty& request) {
   const std::optional<ObjectKind> kind = object_kind_named(request.kind());
-  const bool has_own_names = version_in_force(state) >= ApplyVersion::kOwnNames;
-  if (kind && (has_own_names || kind != ObjectKind::kNode)) {
-    request.set_object(known_name(state, {*kind, request.object()}));
-  }
-  if (has_own_names) use_own_names(state.names(), request);
+  if (kind) request.set_object(known_name(state, {*kind, request.object()}));
+  use_own_names(state.names(), request);
   use_exact_members(state, request);
 }
 
@@ -265,11 +253,7 @@ void apply_request(Change& change, const pb::Request& request) {
     change.applied().reply = *known;
     return;
   }
-  if (change.version() == ApplyVersion::kFirstRelease) {
-    perform(change, request);
-  } else {
-    perform(change, with_known_names(change.state(), request));
-  }
+  perform(change, with_known_names(change.state(), request));
   assert(change.applied().reply.has_value());
   pb::StoredReply stored;
   stored.set_client(request.client());
@@ -412,9 +396,6 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kForceQuorum:
       apply_force_quorum(change, command.force_quorum());
       break;
-    case pb::Command::kRaiseLevel:
-      apply_raise_level(change, command.raise_level());
-      break;
     case pb::Command::kNetworksSeen:
       apply_networks_seen(change, command.networks_seen());
       break;
@@ -448,7 +429,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
     case pb::Command::kCheckState:
       break;  // about the state, not of it: the member compares
     case pb::Command::BODY_NOT_SET:
-      // A command of a newer version: skipping it would fork the state. Fail-stop.
+      // Skipping an unknown command would fork the state, so the node stops.
       assert(command.body_case() != pb::Command::BODY_NOT_SET);
       break;
   }
@@ -458,13 +439,13 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   settle_unclustered_vms(change);
   if (change.slots_noted()) begin_due_migrations(change);
   settle_needs(change);
-  if (change.version() >= ApplyVersion::kPlanner) settle_waiting_tasks(change);
+  settle_waiting_tasks(change);
   if (!is_restore) begin_balancing_if_due(change, time_before);
   if (state.has_related_groups() && !change.applied().vms.empty() &&
       !state.objects_with(ObjectKind::kAffinityRule, "Volumes").empty()) {
     change.applied().volumes = true;  // A volume may have to follow a group.
   }
-  if (change.version() >= ApplyVersion::kOutages) settle_outages(change);
+  settle_outages(change);
   if (state.has_renamed_vms()) add_guest_names(change);
   return std::move(change.applied());
 }

@@ -13,7 +13,6 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {

@@ -20,8 +20,7 @@ void note_attempt(const Change& change, pb::Vm& group, NodeId id, pb::Vm::Attemp
   });
   pb::Vm::Attempt& attempt = found == attempts.end() ? *attempts.Add() : *found;
   const bool continues =
-      is_recent(attempt, *node, now) || (change.version() >= ApplyVersion::kOutages &&
-                                         is_of_same_drain(attempt, group.moved_by(), *node));
+      is_recent(attempt, *node, now) || is_of_same_drain(attempt, group.moved_by(), *node);
   attempt.set_count(continues ? attempt.count() + 1 : 1);
   attempt.set_node(id);
   attempt.set_incarnation(node->incarnation());
@@ -35,7 +34,6 @@ void note_attempt(const Change& change, pb::Vm& group, NodeId id, pb::Vm::Attemp
 
 void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const std::string& error,
                       bool is_canceled) {
-  if (change.version() < ApplyVersion::kPlanner) return stay(group);
   if (!is_moved_by_cluster(group)) return;
   note_stay(group);
   if (is_canceled && group.moved_by() == pb::TRIGGER_FAILBACK) return cancel_failback(group);
@@ -49,7 +47,6 @@ void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const 
 }
 
 void note_failure_on_owner(const Change& change, pb::Vm& group) {
-  if (change.version() < ApplyVersion::kPlanner) return;
   note_attempt(change, group, group.owner(), pb::Vm::Attempt::GROUP_FAILED,
                "The group has failed on every node that may own it.");
 }

@@ -7,7 +7,7 @@
 
 namespace failsim {
 
-// The functions below change `group` without storing it, and do nothing before apply version 8.
+// The functions below change `group` without storing it.
 
 // A move to `target` has failed or was canceled. Moves of operators are not recorded.
 void note_failed_move(const Change& change, pb::Vm& group, NodeId target, const std::string& error,

@@ -20,7 +20,7 @@ void begin_balancing_if_due(Change& change, Duration before) {
   const ClusterState& state = change.state();
   const bool has_joined = change.command().has_node_joined() && change.applied().nodes;
   const bool is_time = next_balancing_at(before) <= state.policy_time();
-  if (change.version() < ApplyVersion::kPlanner || (!has_joined && !is_time)) return;
+  if (!has_joined && !is_time) return;
   if (balancer_mode(state) < (has_joined ? BalancerMode::kAtJoin : BalancerMode::kAlways)) return;
   const bool has_work =
       std::any_of(state.nodes().begin(), state.nodes().end(), [&](const auto& one) {

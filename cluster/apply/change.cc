@@ -69,7 +69,7 @@ Change::Change(ClusterState& state, const pb::Command& command, Index index, Mis
   pb::Cluster cluster = state_.cluster();
   cluster.set_time_ns(std::max<std::int64_t>(cluster.time_ns(), command.cluster_time_ns()));
   previous_wall_ns_ = cluster.wall_ns();
-  if (version() >= ApplyVersion::kOutages) cluster.set_wall_ns(command.wall_time_ns());
+  cluster.set_wall_ns(command.wall_time_ns());
   state_.put(std::move(cluster));
 }
 
@@ -80,10 +80,8 @@ void Change::add(pb::EventRecord record) {
   record.set_number(cluster.last_event());
   record.set_wall_time_ns(wall_time());
   complete_context(record, command_, state_);
-  if (version() >= ApplyVersion::kOutages) {
-    pb::LogData data = log_data_of(state_, record, command_);
-    if (data.ByteSizeLong() != 0) *record.mutable_log_data() = std::move(data);
-  }
+  pb::LogData data = log_data_of(state_, record, command_);
+  if (data.ByteSizeLong() != 0) *record.mutable_log_data() = std::move(data);
   applied_.events.push_back(record.number());
   state_.put(std::move(record));
   while (cluster.last_event() - cluster.first_event() >= kEventsKept) {
@@ -175,12 +173,8 @@ void Change::lose_resources(const pb::Vm& group) {
   }
 }
 
-void Change::set_trigger(pb::Vm& group, pb::Trigger trigger) const {
-  if (version() >= ApplyVersion::kPlanner) group.set_moved_by(trigger);
-}
-
 void Change::begin_wait(pb::Vm& group) const {
-  if (version() >= ApplyVersion::kPlanner) group.set_waits_since_ns(state_.policy_time());
+  group.set_waits_since_ns(state_.policy_time());
 }
 
 Epoch Change::next_epoch() {
@@ -232,7 +226,7 @@ void Change::begin_boot(pb::Vm& vm) {
   cluster.set_boot_counter(cluster.boot_counter() + 1);
   vm.set_boot_id(cluster.boot_counter());
   if (vm.origin() == pb::ORIGIN_FRESH) vm.clear_corrupt_memory();
-  if (version() >= ApplyVersion::kMemoryAndNames) vm.set_boots(vm.boots() + 1);
+  vm.set_boots(vm.boots() + 1);
   state_.put(std::move(cluster));
 }
 
@@ -244,7 +238,7 @@ TaskId Change::create_task(std::string_view kind, std::string object) {
   task.set_kind(std::string(kind));
   task.set_object(std::move(object));
   task.set_created_wall_ns(wall_time());
-  if (version() >= ApplyVersion::kWitnesses) task.set_request_id(request_behind(command_, state_));
+  task.set_request_id(request_behind(command_, state_));
   state_.put(std::move(cluster));
   const TaskId id = task.id();
   state_.put(std::move(task));
@@ -339,12 +333,10 @@ void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
   const Step& step = plan.steps[number];
   for (const VmState state : step.events) announce(vm, state);
   vm.set_want(static_cast<pb::GuestWant>(step.want));
-  vm.set_keeps_memory(version() >= ApplyVersion::kGroupPolicies &&
-                      plan.method == VmMethod::kReset && step.want == GuestWant::kAbsent);
+  vm.set_keeps_memory(plan.method == VmMethod::kReset && step.want == GuestWant::kAbsent);
   // A VM that is stopped for a move starts here again if its target refuses it. Until then, no
   // other group may take its startup memory or ignore its anti-affinity.
-  if (version() >= ApplyVersion::kPlanner && vm.moves_to() != kNoNode &&
-      step.want == GuestWant::kAbsent) {
+  if (vm.moves_to() != kNoNode && step.want == GuestWant::kAbsent) {
     vm.set_keeps_memory(true);
     vm.clear_grown_bytes();
   }
@@ -355,8 +347,7 @@ void Change::enter_step(pb::Vm& vm, const Plan& plan, std::uint32_t number) {
     make_well(vm);
     vm.clear_grown_bytes();
     // A VM that fails over or is reset boots without having been TurnedOff.
-    if (version() >= ApplyVersion::kWitnesses && state_of(vm) == VmState::kTurningOn)
-      end_online_time(*this, vm);
+    if (state_of(vm) == VmState::kTurningOn) end_online_time(*this, vm);
   }
   // A guest that is gone before its time is over cannot fail to be.
   if (vm.operation().has_wait()) vm.mutable_operation()->clear_failure();
@@ -377,7 +368,7 @@ void Change::enter_last_step(pb::Vm& vm, const Plan& plan) {
   const bool is_online =
       plan.final_state == VmState::kRunning || plan.final_state == VmState::kPaused;
   if (!is_online) end_online_time(*this, vm);
-  if (is_online && vm.online_since_ns() == 0 && version() >= ApplyVersion::kResources) {
+  if (is_online && vm.online_since_ns() == 0) {
     vm.set_online_since_ns(state_.policy_time());
   }
   // The time in which it did not run is not held against a guest.
@@ -409,14 +400,14 @@ void Change::start_elsewhere(pb::Vm& vm, const pb::Node& node, TaskId task) {
   if (vm.is_unclustered() && node.id() == vm.owner()) return begin(vm, VmMethod::kStartUp, task);
   // An unclustered VM may leave its node for this start, because its owner has stopped the guest.
   pb::Vm movable = vm;
-  if (version() >= ApplyVersion::kOutages) movable.clear_is_unclustered();
+  movable.clear_is_unclustered();
   std::optional<Error> error = start_refused(*this, movable, node);
   if (node.state() != pb::NODE_UP) {
     error = Error{Code::kNodeNotAvailable, node.name() + " is no longer Up.",
                   "Choose another node: 'failsim node list'."};
   }
   VMTaskResult result = VMTaskResult::kUnexpectedError;
-  if (version() >= ApplyVersion::kWitnesses && command_.vm_step().target_lacks_storage()) {
+  if (command_.vm_step().target_lacks_storage()) {
     error = target_lacks_storage(state_, vm, node.id());
     result = VMTaskResult::kDiskRelatedError;
   }
@@ -435,7 +426,7 @@ void Change::end_operation(pb::Vm& vm) {
   vm.clear_operation();
   vm.clear_moves_to();
   vm.clear_keeps_memory();
-  if (version() >= ApplyVersion::kMemoryAndNames && !state_.waiting_jobs().empty()) note_slots();
+  if (!state_.waiting_jobs().empty()) note_slots();
 }
 
 void Change::abandon(pb::Vm& vm, VMTaskResult result, const Error& error) {
@@ -448,13 +439,6 @@ void Change::abandon(pb::Vm& vm, VMTaskResult result, const Error& error) {
 void keep_statistics(pb::MigrationJob& job, const pb::MigrationStatistics& statistics) {
   if (statistics.rounds() == 0 && statistics.bytes_sent() == 0) return;
   *job.mutable_statistics() = statistics;
-}
-
-std::uint32_t reported_progress(ApplyVersion version, const pb::MigrationStatistics& statistics,
-                                std::uint32_t percent) {
-  if (version >= ApplyVersion::kWitnesses) return std::min(percent, kProgressWithAllMemory);
-  return std::min(percent_sent(statistics.bytes_sent(), statistics.remaining_bytes()),
-                  kProgressAtMove);
 }
 
 void keep_rounds(pb::MigrationJob& job,
@@ -487,12 +471,10 @@ void Change::set_job_state(pb::Task& task, JobState to) {
   assert(job_may_come(from, to) || makes(Mistake::kApplyUnguarded));
   job.set_job_state(static_cast<std::uint32_t>(to));
   job.set_state_changed_ns(cluster_time());
-  if (version() >= ApplyVersion::kOutages) {
-    if (is_finished(to)) {
-      job.set_ended_wall_ns(command_.wall_time_ns());
-    } else if (from == JobState::kNew) {
-      job.set_started_wall_ns(command_.wall_time_ns());
-    }
+  if (is_finished(to)) {
+    job.set_ended_wall_ns(command_.wall_time_ns());
+  } else if (from == JobState::kNew) {
+    job.set_started_wall_ns(command_.wall_time_ns());
   }
   applied_.vms.insert(job.vm());
   if (!is_told(job, from, to, index_)) return;
@@ -521,8 +503,8 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
     if (observed.job() != row.id()) continue;
     keep_statistics(job, observed.statistics());
     keep_rounds(job, observed.rounds());
-    row.set_progress(std::max(
-        row.progress(), reported_progress(version(), observed.statistics(), observed.percent())));
+    row.set_progress(
+        std::max(row.progress(), std::min(observed.percent(), kProgressWithAllMemory)));
   }
   set_job_state(row, job_state);
   close_requests(job, job_state, cluster_time());
@@ -533,11 +515,10 @@ void Change::end_migration(pb::Vm& vm, MigrationState outcome, JobState job_stat
   job.set_phase_deadline_ns(0);
   const bool failed = outcome == MigrationState::kFailure;
   if (failed) job.set_failure_reason(static_cast<std::uint32_t>(MigrationFailure::kFailed));
-  if (version() >= ApplyVersion::kWitnesses)
-    row.set_failed_for(command_.has_abort_migration() ? command_.reason().code() : Why::OTHER);
+  row.set_failed_for(command_.has_abort_migration() ? command_.reason().code() : Why::OTHER);
   const TaskId id = row.id();
   // If the VM's memory is lost, the move is over, and a restart takes its place.
-  if (restarted_elsewhere) set_trigger(vm, pb::TRIGGER_FAILOVER);
+  if (restarted_elsewhere) vm.set_moved_by(pb::TRIGGER_FAILOVER);
   note_failed_move(*this, vm, job.target(), error.message, !failed);
   state_.put(std::move(row));
   vm.set_job(0);

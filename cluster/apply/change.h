@@ -68,9 +68,7 @@ class Change {
   Applied& applied() { return applied_; }
   Mistakes mistakes() const { return mistakes_; }
   bool makes(Mistake mistake) const { return mistakes_.has(mistake); }
-  ApplyVersion version() const { return static_cast<ApplyVersion>(command_.rules()); }
-  // Returns the command's reason. An older leader has given it only as this text.
-  Why reason(std::string_view text) const;
+  const Why& reason() const { return command_.reason(); }
 
   EventBuilder event(EventKindName kind, std::string object, NodeId node = kNoNode);
   // At the owner of the VM, or at another node.
@@ -98,8 +96,6 @@ class Change {
   // The group is on another node, which begins to count its failures anew.
   void forget_failures(pb::Vm& group);
 
-  // Records what moves or starts the group now.
-  void set_trigger(pb::Vm& group, pb::Trigger trigger) const;
   // From now on the group may be waiting for its providers.
   void begin_wait(pb::Vm& group) const;
 
@@ -164,9 +160,6 @@ class Change {
 
 // Nothing sent says nothing: what the job has is kept then.
 void keep_statistics(pb::MigrationJob& job, const pb::MigrationStatistics& statistics);
-// Returns the progress that a job stores for a report of its source.
-std::uint32_t reported_progress(ApplyVersion version, const pb::MigrationStatistics& statistics,
-                                std::uint32_t percent);
 // Those of `rounds` that the job does not have yet; beyond kRoundsKept the oldest go.
 inline constexpr int kRoundsKept = 64;
 void keep_rounds(pb::MigrationJob& job,

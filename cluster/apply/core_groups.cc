@@ -7,11 +7,9 @@
 #include <vector>
 
 #include "cluster/apply/group.h"
-#include "cluster/apply/intent.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/core_groups.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/placement_filters.h"
 #include "cluster/state/resource_defaults.h"
 #include "cluster/state/resource_transition.h"
@@ -42,25 +40,18 @@ void add_core_resource(Change& change, std::string_view name, std::string_view t
   change.put(std::move(resource));
 }
 
-// A group of that name from an older release becomes the core group, unless it contains a VM.
+// A VM that has the name of the core group keeps it.
 void create_core_group(Change& change, const std::string& name) {
   const ClusterState& state = change.state();
-  const pb::Vm* existing = state.group(state.vm_name(name));
-  if (existing != nullptr && (!existing->only_group() || existing->name() != name)) return;
   const pb::Node* first = first_node_up(state);
-  if (first == nullptr) return;
+  if (first == nullptr || state.group(state.vm_name(name)) != nullptr) return;
   pb::Vm group;
-  if (existing != nullptr) {
-    group = *existing;
-    give_up_start(group);
-  } else {
-    group.set_name(name);
-    group.set_only_group(true);
-    group.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));
-    group.set_owner(first->id());
-    group.set_owner_incarnation(first->incarnation());
-    set_epoch(group.mutable_epoch(), Epoch{state.cluster().recovery_epoch(), 0});
-  }
+  group.set_name(name);
+  group.set_only_group(true);
+  group.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));
+  group.set_owner(first->id());
+  group.set_owner_incarnation(first->incarnation());
+  set_epoch(group.mutable_epoch(), Epoch{state.cluster().recovery_epoch(), 0});
   group.set_is_core(true);
   change.put(std::move(group));
   if (name != kClusterGroup) return;
@@ -167,13 +158,11 @@ Dependencies initial_dependencies(const ClusterState& state, std::string_view re
 }
 
 void settle_core_groups(Change& change) {
-  if (version_in_force(change.state()) < ApplyVersion::kOwnNames) return;
   const Applied& applied = change.applied();
-  const bool may_concern_all = applied.nodes || change.command().has_raise_level();
-  if (!may_concern_all && applied.vms.empty() && applied.replanned.empty()) return;
+  if (!applied.nodes && applied.vms.empty() && applied.replanned.empty()) return;
   for (const std::string_view core : kCoreGroups) {
     const std::string name(core);
-    if (may_concern_all || applied.vms.contains(name) || applied.replanned.contains(name)) {
+    if (applied.nodes || applied.vms.contains(name) || applied.replanned.contains(name)) {
       settle_core_group(change, name);
     }
   }

@@ -11,13 +11,12 @@
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/disks.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
 namespace {
 
-// Disks cannot change while the JSON property of an older release is unconverted.
+// Disks cannot change while the cluster keeps invalid JSON from its creation.
 Result<std::string> disk_path(const ClusterState& state, const std::string& typed) {
   if (state.is_set(ObjectKind::kCluster, "", kDisksJson)) return created_disks(state).error();
   return parse_path(typed, first_volume(state));
@@ -116,7 +115,6 @@ Error disk_in_use(const std::string& path, const pb::Vm& user) {
 Result<pb::Disk> new_disk(const ClusterState& state, const pb::Request::CreateDisk& request) {
   const Result<std::string> path = unused_disk_path(state, request.path());
   if (!path) return path.error();
-  if (auto error = passive::too_new(request.settings(), functional_level(state))) return *error;
   pb::Disk disk;
   disk.set_path(path.value());
   disk.set_size_bytes(request.size_bytes());
@@ -217,7 +215,7 @@ void apply_resize_disk(Change& change, const pb::Request::ResizeDisk& request) {
   if (file.value().owner == nullptr) {
     state.put(std::move(disk));
   } else {
-    HardwareEdit edit = begin_edit(state, *file.value().owner).take();
+    HardwareEdit edit = begin_edit(state, *file.value().owner);
     edit.hardware.set_own_disk_bytes(disk.size_bytes());
     put_hardware(change, std::move(edit));
   }
@@ -243,10 +241,9 @@ void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
   if (!to) return change.refuse(to.error());
   const std::string key = folded(disk.path());
   disk.set_settings(settings.take());
-  if (change.version() >= ApplyVersion::kOutages) {  // The disk may leave or enter a Paused volume.
-    change.applied().vms.merge(state.file_index().vms_using(key));
-    if (file.value().owner != nullptr) change.applied().vms.insert(file.value().owner->name());
-  }
+  // The disk may leave or enter a Paused volume.
+  change.applied().vms.merge(state.file_index().vms_using(key));
+  if (file.value().owner != nullptr) change.applied().vms.insert(file.value().owner->name());
   disown(state, file.value());
   state.put(std::move(disk));
   if (!request.to().empty())

@@ -26,8 +26,8 @@ Error no_node(NodeId node) {
 }
 
 // Returns true if a group runs on the node or is on its way there.
-bool is_in_use(const ClusterState& state, NodeId node, ApplyVersion version) {
-  const auto stays = [&](const pb::Vm* group) { return keeps_node_in_use(state, *group, version); };
+bool is_in_use(const ClusterState& state, NodeId node) {
+  const auto stays = [&](const pb::Vm* group) { return keeps_node_in_use(state, *group); };
   const auto arrives = [&](TaskId id) {
     const pb::MigrationJob& job = state.task(id)->job();
     return job.target() == node && state.vm(job.vm())->owner() != node;
@@ -127,8 +127,7 @@ void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
     change.event("node-paused", "node/" + node.name(), node.id()).flag("drain", request.drain());
   }
   // A node that was paused for good stays so over its restart, whatever it is drained for now.
-  const bool stays =
-      change.version() >= ApplyVersion::kResources && node.paused() && !node.paused_until_start();
+  const bool stays = node.paused() && !node.paused_until_start();
   node.set_paused(!change.makes(Mistake::kForgetPause));
   node.set_paused_until_start(request.until_start() && !stays);
   if (request.drain()) {
@@ -170,8 +169,7 @@ void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
       found != nullptr && is_draining(*found) && found->drain().task() == command.task();
   const auto status = static_cast<DrainStatus>(command.status());
   const bool is_done = status == DrainStatus::kCompleted;
-  if (!stands || (is_done && is_in_use(change.state(), command.node(), change.version())))
-    return change.too_late();
+  if (!stands || (is_done && is_in_use(change.state(), command.node()))) return change.too_late();
   pb::Node node = *found;
   pb::Node::Drain& drain = *node.mutable_drain();
   drain.set_left(command.left());
@@ -196,16 +194,16 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   if (found == nullptr || !same_epoch(found->epoch(), command.epoch())) return change.too_late();
   const bool is_called_off =
       command.trigger() == pb::TRIGGER_DRAIN && !is_draining(*change.state().node(found->owner()));
-  if (is_called_off && change.version() >= ApplyVersion::kOutages) return change.too_late();
+  if (is_called_off) return change.too_late();
   if (found->only_group()) return move_by_itself(change, command);
-  if (const auto error = migration_refused(change.state(), migrate, change.version())) {
+  if (const auto error = migration_refused(change.state(), migrate)) {
     report_refused_migration(change, migrate);
     pb::Vm vm = *found;
     // The VM may be busy with an operator's move, whose trigger has to be kept.
     const pb::Trigger before = vm.moved_by();
-    change.set_trigger(vm, command.trigger());
+    vm.set_moved_by(command.trigger());
     note_failed_move(change, vm, migrate.target(), error->message, false);
-    change.set_trigger(vm, before);
+    vm.set_moved_by(before);
     return change.put(std::move(vm));
   }
   // A forced drain turns off a VM that it cannot migrate.
@@ -214,7 +212,7 @@ void apply_move(Change& change, const pb::Command::Move& command) {
   }
   change.vm_event("vm-moves", *found)
       .text("target", change.state().names().node(migrate.target()))
-      .reason(change.reason(command.reason()));
+      .reason(change.reason());
   if (found->gives_up()) {  // a resource of its group failed too often there
     pb::Vm vm = *found;
     vm.set_gives_up(false);

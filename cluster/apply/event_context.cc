@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "cluster/apply/change.h"
-#include "cluster/event/older_reasons.h"
 
 namespace failsim {
 namespace {
@@ -54,10 +53,6 @@ EventBuilder& EventBuilder::reason(const Why& reason, EventFieldName name) {
   return text(name, stored_text(reason));
 }
 
-Why Change::reason(std::string_view text) const {
-  return command_.has_reason() ? command_.reason() : reason_in_older_text(text);
-}
-
 std::string request_behind(const pb::Command& command, const ClusterState& state) {
   if (command.has_request())
     return command.request().client() + ":" + std::to_string(command.request().sequence());
@@ -83,18 +78,11 @@ EventBuilder& EventBuilder::keeps_outages_of(const pb::Vm& vm) {
 
 void complete_context(pb::EventRecord& event, const pb::Command& command,
                       const ClusterState& state) {
-  if (static_cast<ApplyVersion>(command.rules()) < ApplyVersion::kOutages) {
-    return event.clear_context();
-  }
   pb::EventRecord::Context& context = *event.mutable_context();
   context.set_is_requested(command.has_request());
   context.set_is_reset(command.request().has_reset());
   context.set_trigger(command.move().trigger());
-  if (static_cast<ApplyVersion>(command.rules()) >= ApplyVersion::kWitnesses) {
-    add_causes(event, command, state);
-  } else {
-    context.clear_reason();
-  }
+  add_causes(event, command, state);
   if (!is_event(event.kind(), "node-state")) return;
   context.set_leader(command.proposer());
   context.set_last_seen_ns(command.last_seen().wall_ns());

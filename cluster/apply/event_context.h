@@ -8,7 +8,7 @@
 
 namespace failsim {
 
-// Adds what follows from the command, and removes what its apply version does not have.
+// Adds what follows from the command.
 void complete_context(pb::EventRecord& event, const pb::Command& command,
                       const ClusterState& state);
 // Returns the ID of the request that the command is or carries out, or an empty string.

@@ -39,8 +39,7 @@ std::optional<Error> move_refused(const Change& change, const pb::Vm& group, con
     return Error{Code::kInvalidParameter, name + " is on " + target->name() + " already.",
                  "Choose another node: 'failsim node list'."};
   }
-  planner::Demand demand(state, &group, pb::TRIGGER_MOVE, planner::Way::kOwnership,
-                         change.version());
+  planner::Demand demand(state, &group, pb::TRIGGER_MOVE, planner::Way::kOwnership);
   demand.ignores_lock = ignores_lock;
   const std::vector<planner::Refusal> refusals = planner::refusals(demand, *target);
   if (auto error = planner::first_of(refusals, {kNodeUp, kNotPaused})) return error;
@@ -73,7 +72,7 @@ void with_its_vm(Change& change, const pb::Request::VmMethod& method, bool onlin
   if (change.applied().reply->code() != 0) return;
   pb::Vm group = *change.state().vm(method.vm());
   const bool is_deferred = group.requested() == pb::REQUESTED_ONLINE;
-  if (online && !is_deferred && change.version() >= ApplyVersion::kPlanner) {
+  if (online && !is_deferred) {
     // If this start fails, the restart policy applies.
     group.set_requested(pb::REQUESTED_ONLINE);
     change.put_intent(group);
@@ -117,8 +116,7 @@ std::set<std::string> held_offline(const ClusterState& state, const std::string&
 Error outcome_of(const Change& change, const std::string& group, std::string_view order) {
   const ClusterState& state = change.state();
   const pb::Vm* vm = state.vm(group);
-  if (vm != nullptr && order == "offline" && holds_memory(*vm) &&
-      change.version() >= ApplyVersion::kPlanner) {
+  if (vm != nullptr && order == "offline" && holds_memory(*vm)) {
     return {Code::kResourceFailed, "VM '" + group + "' could not be stopped.",
             "'failsim explain group " + quoted_name(group) + "' shows what happened."};
   }
@@ -129,7 +127,7 @@ Error outcome_of(const Change& change, const std::string& group, std::string_vie
   const std::set<std::string> held = held_offline(state, group);
   for (const pb::Resource* resource : state.resources_of(group)) {
     if (!resource->wanted() || resource->state() == pb::RESOURCE_ONLINE) continue;
-    if (change.version() >= ApplyVersion::kOwnNames && held.contains(resource->name())) continue;
+    if (held.contains(resource->name())) continue;
     return {Code::kResourceFailed,
             "Resource '" + resource->name() + "' is " + std::string(name(resource->state())) + ".",
             "'failsim explain group " + quoted_name(group) + "' shows what happened."};
@@ -179,8 +177,7 @@ void settle_group(Change& change, const std::string& name) {
     const pb::Node& target = *state.node(group.moves_to());
     group.clear_moves_to();
     // An isolated node cannot confirm that the resources have stopped.
-    const bool is_held =
-        change.version() >= ApplyVersion::kPlanner && state.node(group.owner())->isolated();
+    const bool is_held = state.node(group.owner())->isolated();
     if (target.state() == pb::NODE_UP && !target.paused() && !is_held) {
       change.give(group, target, why(group.gives_up() ? Why::RESOURCE_FAILED_THERE : Why::MOVED));
     } else {
@@ -214,8 +211,7 @@ void settle_group(Change& change, const std::string& name) {
 void apply_create_group(Change& change, const pb::Request::CreateGroup& request) {
   ClusterState& state = change.state();
   if (const auto error = group_name_refused(request.name())) return change.refuse(*error);
-  if (change.version() >= ApplyVersion::kMembership &&
-      request.name().find(';') != std::string::npos) {
+  if (request.name().find(';') != std::string::npos) {
     return change.refuse(
         {Code::kInvalidParameter,
          "A group cannot be called '" + request.name() + "': ';' separates the names in a list.",
@@ -273,7 +269,7 @@ void apply_delete_group(Change& change, const pb::Request::DeleteGroup& request)
   remove_resources(change, name);
   change.event("group-deleted", "group/" + name, group->owner());
   change.applied().vms.insert(name);
-  if (change.version() >= ApplyVersion::kPlanner) forget_provider(change, name);
+  forget_provider(change, name);
   state.erase_group(name);
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
@@ -299,7 +295,7 @@ void apply_move_group(Change& change, const pb::Request::MoveGroup& request) {
     return change.refuse(*error);
   }
   pb::Vm group = *found;
-  change.set_trigger(group, pb::TRIGGER_MOVE);
+  group.set_moved_by(pb::TRIGGER_MOVE);
   change.accept(begin_group_task(change, group, "move"));
   begin_move(change, std::move(group), *target, in_words("a client asked for it"));
 }
@@ -312,24 +308,11 @@ void move_by_itself(Change& change, const pb::Command::Move& command) {
   const Duration now = state.policy_time();
   const bool is_held = fails_over && now < may_fail_over_at(state, group);
   const bool ignores_lock = fails_over || command.migrate().ignore_locked();
-  const std::optional<Error> error = move_refused(change, group, target, ignores_lock);
   // The planner sees the same obstacle now, and decides again.
-  if ((is_held || error) && change.version() >= ApplyVersion::kPlanner) return change.too_late();
-  if (is_held || error) {
-    const bool is_new = change.version() >= ApplyVersion::kMembership;
-    // One of the two nodes has gone since this was decided: the leader decides anew.
-    const bool has_nodes = state.node(group.owner())->state() == pb::NODE_UP && target != nullptr &&
-                           target->state() == pb::NODE_UP && !target->paused();
-    if (is_new && fails_over && !has_nodes) return change.too_late();
-    stay(group);
-    group.set_gives_up(false);
-    change.put(std::move(group));
-    if (is_new) settle_group(change, command.migrate().vm());
-    return;
-  }
+  if (is_held || move_refused(change, group, target, ignores_lock)) return change.too_late();
   if (fails_over) note_failover(group, now);
-  change.set_trigger(group, command.trigger());
-  begin_move(change, std::move(group), *target, change.reason(command.reason()));
+  group.set_moved_by(command.trigger());
+  begin_move(change, std::move(group), *target, change.reason());
 }
 
 void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
@@ -340,11 +323,10 @@ void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
   pb::Vm group = *found;
   group.set_gives_up(false);
   begin_retry_round(group);
-  if (group.left_failed() && change.version() >= ApplyVersion::kPlanner) {
+  if (group.left_failed()) {
     group.set_failed_until_ns(group.retry_at_ns() == 0 ? kNever : group.retry_at_ns());
   }
-  change.event("group-left-failed", "group/" + group.name(), group.owner())
-      .reason(change.reason(command.reason()));
+  change.event("group-left-failed", "group/" + group.name(), group.owner()).reason(change.reason());
   change.put(std::move(group));
   settle_group(change, command.group());
 }
@@ -377,15 +359,11 @@ void apply_online_group(Change& change, const pb::Request::OnlineGroup& request)
 void apply_offline_group(Change& change, const pb::Request::OfflineGroup& request) {
   const ClusterState& state = change.state();
   // A suspended migration would hold up the request for ever, and a queued one would fail.
-  if (const pb::Vm* vm = state.vm(request.group());
-      vm && change.version() >= ApplyVersion::kPlanner) {
-    cancel_migration_if_possible(change, *vm);
-  }
+  if (const pb::Vm* vm = state.vm(request.group())) cancel_migration_if_possible(change, *vm);
   const pb::Vm* found = state.group(request.group());
   if (found == nullptr) return change.refuse(no_such_group(request.group()));
   const bool stops = !found->only_group() && (needs_memory(*found) || found->left_failed());
-  const bool is_special = change.version() >= ApplyVersion::kPlanner &&
-                          (vm_busy(*found) || state_of(*found) != VmState::kRunning);
+  const bool is_special = vm_busy(*found) || state_of(*found) != VmState::kRunning;
   if (stops) {
     pb::Request::VmMethod stop;
     stop.set_vm(request.group());
@@ -400,7 +378,7 @@ void apply_offline_group(Change& change, const pb::Request::OfflineGroup& reques
   }
   want_resources(change, request.group(), false);
   pb::Vm group = *found;
-  if (change.version() >= ApplyVersion::kPlanner) request_stop(group);
+  request_stop(group);
   note_persistent_state(change, group.name(), false);
   change.accept(begin_group_task(change, group, "offline"));
   change.put(std::move(group));

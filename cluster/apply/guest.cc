@@ -90,8 +90,8 @@ void apply_fail_application(Change& change, const pb::Request::FailApplication& 
 void apply_recover_guest(Change& change, const pb::Request::RecoverGuest& request) {
   // A hung guest can recover while its VM is busy. A shutdown may even be waiting for that.
   const pb::Vm* found = change.state().vm(request.vm());
-  const bool would_run = change.version() >= ApplyVersion::kWitnesses && found != nullptr &&
-                         found->is_hung() && found->want() == pb::GUEST_RUNNING &&
+  const bool would_run = found != nullptr && found->is_hung() &&
+                         found->want() == pb::GUEST_RUNNING &&
                          !is_out_of_reach(change.state(), *found);
   std::optional<pb::Vm> vm = would_run ? *found : able_guest(change, request.vm(), true);
   if (!vm) return;
@@ -112,7 +112,7 @@ void apply_shut_down_guest(Change& change, const pb::Request::ShutDownGuest& req
   std::optional<pb::Vm> vm = able_guest(change, request.vm());
   if (!vm) return;
   guest_does(change, *vm, "shutdown");
-  if (belongs_to_computer(change.state(), *vm) ||
+  if (vm->is_unclustered() ||
       change.state().property(ObjectKind::kVm, vm->name(), "ShutdownAction").number() == 0) {
     note_persistent_state(change, vm->name(), false);
   } else {

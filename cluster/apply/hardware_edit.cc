@@ -5,7 +5,6 @@
 #include "cluster/apply/references.h"
 #include "cluster/apply/unclustered.h"
 #include "cluster/base/units.h"
-#include "cluster/hardware/stored_json.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/vm_hardware.h"
 
@@ -23,13 +22,11 @@ std::optional<Error> HardwareEdit::unless_off(const ClusterState& state,
                "Shut it down first: 'failsim vm shutdown " + quoted_name(vm.name()) + "'."};
 }
 
-Result<HardwareEdit> begin_edit(const ClusterState& state, const pb::Vm& vm) {
-  const Result<RowPtr<pb::Hardware>> hardware = hardware_of(state, vm.name());
-  if (!hardware) return hardware.error();
+HardwareEdit begin_edit(const ClusterState& state, const pb::Vm& vm) {
   const auto property = [&](std::string_view name) {
     return state.property(ObjectKind::kVm, vm.name(), name);
   };
-  HardwareEdit edit{vm, *hardware.value(), property("VirtualSwitch").text(),
+  HardwareEdit edit{vm, hardware_row(state, vm.name()), property("VirtualSwitch").text(),
                     static_cast<std::uint32_t>(property("MaximumMemory").number())};
   edit.hardware.set_vm(vm.name());
   return edit;
@@ -44,8 +41,6 @@ void put_hardware(Change& change, HardwareEdit edit) {
   };
   update("VirtualSwitch", Value::sz(edit.first_switch));
   update("MaximumMemory", Value::dword(edit.maximum_memory_mb));
-  state.erase_property(ObjectKind::kVm, vm, kHardwareJson);
-  state.erase_property(ObjectKind::kVm, vm, kCheckpointsJson);
   state.put(std::move(edit.hardware));
 }
 
@@ -54,9 +49,7 @@ void edit_hardware(Change& change, const std::string& vm, std::string_view kind,
   ClusterState& state = change.state();
   const pb::Vm* found = state.vm(vm);
   if (found == nullptr) return change.refuse(no_such_vm(vm));
-  Result<HardwareEdit> begun = begin_edit(state, *found);
-  if (!begun) return change.refuse(begun.error());
-  HardwareEdit edited = begun.take();
+  HardwareEdit edited = begin_edit(state, *found);
   if (const auto error = edit(edited)) return change.refuse(*error);
 
   const std::uint64_t memory = edited.vm.config().memory_bytes();

@@ -27,7 +27,7 @@ struct HardwareEdit {
 };
 
 // Returns the current hardware of `vm`, which need not be in the state yet.
-Result<HardwareEdit> begin_edit(const ClusterState& state, const pb::Vm& vm);
+HardwareEdit begin_edit(const ClusterState& state, const pb::Vm& vm);
 // Writes the hardware and the properties, but not the VM's row.
 void put_hardware(Change& change, HardwareEdit edit);
 

@@ -13,9 +13,6 @@ namespace failsim {
 namespace {
 
 void set_homes(pb::Vm& group, const Homes& homes) {
-  group.clear_drained_from();
-  group.clear_goes_back();
-  group.clear_goes_back_by_policy();
   group.mutable_homes()->Assign(homes.begin(), homes.end());
 }
 
@@ -52,12 +49,6 @@ void add_home_to_leaving(Change& change, NodeId node) {
 
 }  // namespace
 
-void stay(pb::Vm& group) {
-  group.set_goes_back(false);
-  group.set_goes_back_by_policy(false);
-  group.set_fails_back(false);
-}
-
 void cancel_failback(pb::Vm& group) {
   Homes homes = homes_of(group);
   std::erase_if(homes, [](const pb::Vm::Home& home) { return home.is_due(); });
@@ -73,10 +64,6 @@ void note_stay(pb::Vm& group) {
 void note_arrival(const Change& change, pb::Vm& group, NodeId from) {
   if (from == group.owner()) return note_stay(group);
   const pb::Node* const left = change.state().node(from);
-  if (change.version() < ApplyVersion::kPlanner) {
-    group.set_drained_from(left != nullptr && is_draining(*left) ? from : kNoNode);
-    return stay(group);
-  }
   forget_failed_moves(group);
   const pb::Trigger trigger = group.moved_by();
   const bool was_drained = is_draining(*left) || group.stopped_for_drain();
@@ -105,32 +92,25 @@ void note_arrival(const Change& change, pb::Vm& group, NodeId from) {
 }
 
 void note_resume(Change& change, NodeId node, pb::Failback failback) {
-  if (change.version() >= ApplyVersion::kOutages) add_home_to_leaving(change, node);
+  add_home_to_leaving(change, node);
   for (pb::Vm& group : drained_from(change.state(), node)) {
     const bool by_policy =
         failback == pb::FAILBACK_POLICY &&
         change.state().property(ObjectKind::kGroup, group.name(), "AutoFailbackType").number() != 0;
     const bool returns = by_policy || failback == pb::FAILBACK_IMMEDIATE;
-    if (change.version() < ApplyVersion::kPlanner) {
-      group.set_goes_back(returns);
-      group.set_goes_back_by_policy(change.version() >= ApplyVersion::kResources && by_policy);
-      if (!returns) group.clear_drained_from();
-    } else {
-      Homes homes = homes_of(group);
-      const auto home = find_home(homes, node);
-      home->set_is_due(true);
-      home->set_by_policy(by_policy);
-      if (!returns) homes.erase(home);
-      if (!returns && homes.empty()) group.clear_fails_back();
-      set_homes(group, homes);
-      forget_failed_moves(group);
-    }
+    Homes homes = homes_of(group);
+    const auto home = find_home(homes, node);
+    home->set_is_due(true);
+    home->set_by_policy(by_policy);
+    if (!returns) homes.erase(home);
+    if (!returns && homes.empty()) group.clear_fails_back();
+    set_homes(group, homes);
+    forget_failed_moves(group);
     change.put(std::move(group));
   }
 }
 
 void note_restart_of_drained(Change& change, NodeId node) {
-  if (change.version() < ApplyVersion::kPlanner) return;
   for (pb::Vm& group : drained_from(change.state(), node)) {
     Homes homes = homes_of(group);
     homes.erase(find_home(homes, node));

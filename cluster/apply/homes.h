@@ -15,7 +15,4 @@ void note_resume(Change& change, NodeId node, pb::Failback failback);
 // A node that was drained for its shutdown has rejoined. Its groups fail back as after a crash.
 void note_restart_of_drained(Change& change, NodeId node);
 
-// Ends any failback, as apply versions before 8 do after every move and every failed move.
-void stay(pb::Vm& group);
-
 }  // namespace failsim

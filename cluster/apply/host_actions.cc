@@ -99,7 +99,7 @@ void continue_stop_actions(Change& change, NodeId id) {
 void begin_start_actions(Change& change, NodeId node) {
   const ClusterState& state = change.state();
   for (const pb::Vm* found : state.groups_on(node)) {
-    if (!belongs_to_computer(state, *found)) continue;
+    if (!found->is_unclustered()) continue;
     pb::Vm vm = *found;
     finish_stop_action(change, vm);
     const pb::StartAction action = start_action_of(vm, hardware_row(state, vm.name()));

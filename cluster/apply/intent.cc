@@ -28,7 +28,6 @@ const pb::Vm* group_as_planned(Change& change, const Command& command) {
 }  // namespace
 
 void request_providers(Change& change, const std::string& group) {
-  if (change.version() < ApplyVersion::kPlanner) return;
   const ClusterState& state = change.state();
   std::vector<std::string> dependents = {group};
   while (!dependents.empty()) {

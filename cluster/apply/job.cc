@@ -138,13 +138,10 @@ void end_waiting_migration(Change& change, const pb::Vm& vm, MigrationState outc
   }
   const TaskId id = task.id();
   change.note_slots();  // they may have been kept for it
-  if (change.version() >= ApplyVersion::kPlanner) {
-    pb::Vm row = vm;
-    note_failed_move(change, row, job.target(), error.message,
-                     outcome == MigrationState::kCanceled);
-    change.applied().replanned.insert(row.name());
-    change.put_intent(std::move(row));
-  }
+  pb::Vm row = vm;
+  note_failed_move(change, row, job.target(), error.message, outcome == MigrationState::kCanceled);
+  change.applied().replanned.insert(row.name());
+  change.put_intent(std::move(row));
   change.state().put(std::move(task));
   change.complete(id, result, error);
 }
@@ -202,8 +199,7 @@ void apply_cancel_task(Change& change, const pb::Request::CancelTask& request) {
     migration.set_vm(task->job().vm());
     return apply_cancel_migration(change, migration);
   }
-  const bool knows_work = change.version() >= ApplyVersion::kTimedOperations;
-  if (knows_work && !task->complete() && cancel_work(change, *task)) return;
+  if (!task->complete() && cancel_work(change, *task)) return;
   change.refuse({Code::kInvalidState,
                  "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " +
                      task->object() + ") " +

@@ -11,38 +11,30 @@ namespace {
 void put_lease_bounds(Change& change, const LeaseTimes& bounds) {
   pb::Cluster cluster = change.state().cluster();
   cluster.set_lease_bound_ns(bounds.vms);
-  if (change.version() >= ApplyVersion::kOutages) {
-    cluster.set_role_lease_bound_ns(bounds.roles < bounds.vms ? bounds.roles : 0);
-  }
+  cluster.set_role_lease_bound_ns(bounds.roles < bounds.vms ? bounds.roles : 0);
   change.state().put(std::move(cluster));
 }
 
 }  // namespace
 
-Duration longest_lease(const Change& change) {
-  const ClusterState& state = change.state();
-  return change.version() >= ApplyVersion::kMembership ? state.lease_length()
-                                                       : state.detection_time();
-}
-
 void raise_lease_bound(Change& change) {
   const LeaseTimes bounds = lease_bounds(change.state());
-  put_lease_bounds(change, {std::max(bounds.vms, longest_lease(change)),
-                            std::max(bounds.roles, lease_lengths(change.state()).roles)});
+  const LeaseTimes lengths = lease_lengths(change.state());
+  put_lease_bounds(change,
+                   {std::max(bounds.vms, lengths.vms), std::max(bounds.roles, lengths.roles)});
 }
 
 void apply_set_lease_bound(Change& change, const pb::Command::SetLeaseBound& command) {
   LeaseTimes bounds = lease_bounds(change.state());
   Duration& bound = command.for_roles() ? bounds.roles : bounds.vms;
-  const Duration length =
-      command.for_roles() ? lease_lengths(change.state()).roles : longest_lease(change);
+  const LeaseTimes lengths = lease_lengths(change.state());
+  const Duration length = command.for_roles() ? lengths.roles : lengths.vms;
   if (bound != command.from_ns() || length != command.to_ns()) return change.too_late();
   bound = length;
   put_lease_bounds(change, bounds);
 }
 
 void hold_core_groups(const Change& change, const pb::Command::NodeDown& command, pb::Node& node) {
-  if (change.version() < ApplyVersion::kOutages) return;
   const auto& groups = change.state().core_groups();
   const auto is_here = [&node](const auto& group) { return group.second->owner() == node.id(); };
   const bool may_hold_lease = !command.has_leases_left() || command.leases_left().roles_ns() > 0;

@@ -5,8 +5,6 @@
 
 namespace failsim {
 
-// Returns the longest lease that the current properties allow.
-Duration longest_lease(const Change& change);
 // Follows a change of the cluster's properties. A longer lease binds at once, but a shorter one
 // only after the leader has waited (cluster/leader/lease_bound_watch.h).
 void raise_lease_bound(Change& change);

@@ -7,17 +7,14 @@
 #include "cluster/apply/drain.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/references.h"
-#include "cluster/apply/stored_hardware.h"
 #include "cluster/apply/witness.h"
 #include "cluster/base/incarnation.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/raft/voters.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
-#include "cluster/state/unclustered.h"
 #include "cluster/state/votes.h"
 #include "cluster/state/witness.h"
 
@@ -26,8 +23,7 @@ namespace {
 
 std::optional<Error> addition_refused(const Change& change, const std::string& name) {
   const ClusterState& state = change.state();
-  const bool has_own_names = change.version() >= ApplyVersion::kOwnNames;
-  if (const pb::Node* known = has_own_names ? state.find_node(name) : state.node_named(name)) {
+  if (const pb::Node* known = state.find_node(name)) {
     return Error{Code::kNodeExists, known->name() + " is already a node of the cluster.",
                  "If the node is stopped, run 'failsim node start " + known->name() + "'."};
   }
@@ -37,29 +33,22 @@ std::optional<Error> addition_refused(const Change& change, const std::string& n
         "Nodes cannot be added to a cluster of more than " + std::to_string(kLastNode) + " nodes.",
         "Form a new cluster."};
   }
-  const bool reuses_ids = change.version() >= ApplyVersion::kHardware;
-  const pb::Node* namesake = reuses_ids ? state.node(state.names().find_node(name)) : nullptr;
-  if (namesake != nullptr && id_for_new_node(state, name) != namesake->id()) {
+  const NodeId id = id_for_new_node(state, name);
+  const pb::Node* namesake = state.node(state.names().find_node(name));
+  if (namesake != nullptr && id != namesake->id()) {
     return Error{
         Code::kNoSystemResources,
         namesake->name() + " has been replaced " + std::to_string(kLastGeneration) + " times.",
         "Choose another name."};
   }
-  if (reuses_ids && id_for_new_node(state, name) == kNoNode) {
+  if (id == kNoNode) {
     return Error{Code::kNoSystemResources,
                  "All " + std::to_string(kLastNode) + " node IDs of the cluster are in use.",
                  "Evict a node first."};
   }
-  if (!reuses_ids && state.last_node() == kLastNode) {
-    return Error{Code::kNoSystemResources,
-                 "The cluster has used all its " + std::to_string(kLastNode) +
-                     " node IDs, and its functional level does not reuse them.",
-                 "Form a new cluster."};
-  }
-  const NodeId id = reuses_ids ? id_for_new_node(state, name) : state.last_node() + 1;
   const std::string next = node_name(id);
   if (name == next) return std::nullopt;
-  if (has_own_names && ClusterNames().find_node(name) == kNoNode) {
+  if (ClusterNames().find_node(name) == kNoNode) {
     if (folded(name) != folded(state.cluster().name())) {
       return node_name_refused(name, id, state.names());
     }
@@ -67,11 +56,10 @@ std::optional<Error> addition_refused(const Change& change, const std::string& n
                  "A node cannot be called '" + name + "': the cluster has that name.",
                  "Choose another name."};
   }
-  return Error{Code::kInvalidParameter,
-               "A new node cannot be called '" + shortened(name) +
-                   "': nodes are numbered consecutively" +
-                   (reuses_ids ? "." : ", and no number is used twice."),
-               "The next one is " + next + "."};
+  return Error{
+      Code::kInvalidParameter,
+      "A new node cannot be called '" + shortened(name) + "': nodes are numbered consecutively.",
+      "The next one is " + next + "."};
 }
 
 // Makes `node` the successor of the evicted node whose ID it takes.
@@ -136,7 +124,7 @@ void evict(Change& change, pb::Node& node) {
   take_down(change, node, why(Why::EVICTED));
   node.set_evicted(true);
   change.event("node-evicted", "node/" + node.name(), node.id());
-  if (change.version() >= ApplyVersion::kPlanner) forget_node(change, node);
+  forget_node(change, node);
   change.complete(node.eviction(), VMTaskResult::kSuccess);
 }
 
@@ -161,10 +149,7 @@ std::optional<Error> site_refused(const ClusterState& state, const std::string& 
   const ClusterNames& names = state.names();
   const SiteId site = names.find_site(name);
   const SiteId sites = state.layout().sites;
-  // Before functional level 9, the name had to be in lower case.
-  const bool is_known = site != kNoSite && site <= sites &&
-                        (name == names.site(site) || functional_level(state) >= 9);
-  if (name.empty() || is_known) return std::nullopt;
+  if (name.empty() || (site != kNoSite && site <= sites)) return std::nullopt;
   std::string next = "Its sites are site-1 to " + site_name(sites) + ".";
   if (!names.own_sites().empty()) {
     next = "Its sites are " + names.site(1);
@@ -222,8 +207,7 @@ void apply_add_node(Change& change, const pb::Request::AddNode& request) {
   if (const auto error = addition_refused(change, request.name())) return change.refuse(*error);
   const SiteId site = state.names().find_site(request.site());
   if (const auto error = site_refused(state, request.site())) return change.refuse(*error);
-  const bool reuses_ids = change.version() >= ApplyVersion::kHardware;
-  const NodeId id = reuses_ids ? id_for_new_node(state, request.name()) : state.last_node() + 1;
+  const NodeId id = id_for_new_node(state, request.name());
   const pb::Node* evicted = state.node(id);
   const pb::Node& model = evicted != nullptr ? *evicted : *state.node(state.last_node());
   const std::string& address = model.address();
@@ -255,8 +239,7 @@ void apply_set_node(Change& change, const pb::Request::SetNode& request) {
                           "Give the new size with --memory."});
   }
   pb::Node node = *found;
-  if (change.version() >= ApplyVersion::kOutages && node.first_memory_bytes() == 0)
-    node.set_first_memory_bytes(node.memory_bytes());
+  if (node.first_memory_bytes() == 0) node.set_first_memory_bytes(node.memory_bytes());
   node.set_memory_bytes(request.memory_bytes());
   const std::uint64_t in_use = state.memory_in_use(node.id());
   if (node.memory_bytes() - reserved_on(state, node) < in_use) {
@@ -312,27 +295,6 @@ void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request) {
   change.accept_as_done("set-quorum", "cluster");
 }
 
-void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command) {
-  pb::Cluster cluster = change.state().cluster();
-  if (command.to() <= cluster.functional_level()) return change.too_late();
-  cluster.set_functional_level(command.to());
-  change.state().put(std::move(cluster));
-  change.event("functional-level", "cluster").number("functional_level", command.to());
-  if (version_in_force(change.state()) >= ApplyVersion::kHardware) convert_stored_hardware(change);
-  if (version_in_force(change.state()) < ApplyVersion::kConfiguration) return;
-  for (const auto& [name, vm] : change.state().vms()) {
-    // Its owner now releases the guest from the lease.
-    if (belongs_to_computer(change.state(), *vm)) change.applied().vms.insert(name);
-  }
-  // A rolling upgrade has just restarted the nodes.
-  for (const auto& [id, row] : SharedMap(change.state().nodes())) {
-    if (row->booted_wall_ns() != 0) continue;
-    pb::Node node = *row;
-    node.set_booted_wall_ns(change.command().wall_time_ns());
-    change.state().put(std::move(node));
-  }
-}
-
 void apply_witness_seen(Change& change, const pb::Command::WitnessSeen& command) {
   pb::Cluster cluster = change.state().cluster();
   if (command.witness() != cluster.witness()) return change.too_late();
@@ -340,7 +302,7 @@ void apply_witness_seen(Change& change, const pb::Command::WitnessSeen& command)
   cluster.set_is_witness_missing(command.is_missing());
   change.state().put(std::move(cluster));
   const bool fails = command.is_missing() && before && before->state == pb::RESOURCE_ONLINE;
-  if (!fails || change.version() < ApplyVersion::kOutages) return;
+  if (!fails) return;
   change.event("witness-unreachable", "resource/" + before->name,
                change.state().group(before->group)->owner());
 }
@@ -355,7 +317,7 @@ void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command) {
         .text("of", change.state().names().node(member))
         .number("weight", votes ? 1 : 0)
         .number("votes", votes ? before.size() + 1 : before.size() - 1)
-        .reason(command.has_why() ? command.why() : change.reason(command.reason()));
+        .reason(command.why());
   }
   if (is_witness(member)) {
     pb::Cluster cluster = change.state().cluster();

@@ -14,7 +14,6 @@ void apply_add_node(Change& change, const pb::Request::AddNode& request);
 void apply_set_node(Change& change, const pb::Request::SetNode& request);
 void apply_evict_node(Change& change, const pb::Request::EvictNode& request);
 void apply_set_quorum(Change& change, const pb::Request::SetQuorum& request);
-void apply_raise_level(Change& change, const pb::Command::RaiseLevel& command);
 void apply_witness_seen(Change& change, const pb::Command::WitnessSeen& command);
 void apply_change_seat(Change& change, const pb::Command::ChangeSeat& command);
 void apply_force_quorum(Change& change, const pb::Command::ForceQuorum& command);

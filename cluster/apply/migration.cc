@@ -51,8 +51,7 @@ std::optional<InFlight> in_flight(Change& change, const Command& command) {
 }
 
 // What was checked when it was asked for may have changed while it waited.
-std::vector<FailedCheck> failed_at_its_turn(ClusterState& state, const pb::Task& waiting,
-                                            ApplyVersion version) {
+std::vector<FailedCheck> failed_at_its_turn(ClusterState& state, const pb::Task& waiting) {
   pb::Task turned = waiting;
   // It does not stand in its own way.
   turned.mutable_job()->set_job_state(static_cast<std::uint32_t>(JobState::kStarting));
@@ -63,8 +62,8 @@ std::vector<FailedCheck> failed_at_its_turn(ClusterState& state, const pb::Task&
   asked.set_source(job.only_from());
   asked.set_ignore_locked(job.ignores_lock());
   // A job is a live migration, even if its VM has been turned off while it waited.
-  asked.set_only_live(version >= ApplyVersion::kPlanner);
-  std::vector<FailedCheck> failed = failed_checks(state, *state.vm(job.vm()), asked, version);
+  asked.set_only_live(true);
+  std::vector<FailedCheck> failed = failed_checks(state, *state.vm(job.vm()), asked);
   state.put(waiting);
   return failed;
 }
@@ -94,7 +93,7 @@ void move_stopped(Change& change, const pb::Request::Migrate& request) {
     vm.set_moves_to(target.id());
     constexpr std::uint64_t kShutdownForce = 3;
     const bool is_forced =
-        request.type() == pb::MOVE_SHUTDOWN && change.version() >= ApplyVersion::kTimedOperations &&
+        request.type() == pb::MOVE_SHUTDOWN &&
         change.state().property(ObjectKind::kVm, vm.name(), "DefaultMoveType").number() ==
             kShutdownForce;
     change.begin(vm, is_forced ? VmMethod::kForceShutdown : method_of(request.type()), task);
@@ -110,7 +109,7 @@ VMTaskResult result_of_checks(const std::vector<FailedCheck>& failed) {
 // The VM's row keeps the finding, because the memory outlives the task and later migrations.
 void record_corrupt_memory(Change& change, const pb::Task& task) {
   const pb::Vm* found = change.state().vm(task.job().vm());
-  if (change.version() < ApplyVersion::kWitnesses || found == nullptr) return;
+  if (found == nullptr) return;
   const bool has_image = found->image_job() == task.id() && found->origin() != pb::ORIGIN_FRESH;
   if (!has_image || found->has_corrupt_memory()) return;
   pb::Vm vm = *found;
@@ -125,7 +124,7 @@ bool begin_migration(Change& change, TaskId id) {
   pb::Task task = *state.task(id);
   pb::MigrationJob& job = *task.mutable_job();
   pb::Vm vm = *state.vm(job.vm());
-  const std::vector<FailedCheck> failed = failed_at_its_turn(state, task, change.version());
+  const std::vector<FailedCheck> failed = failed_at_its_turn(state, task);
   if (!failed.empty() && !fails_in_setup(state, failed)) {
     end_waiting_migration(change, vm, MigrationState::kFailure, JobState::kException,
                           result_of_checks(failed), joined(failed), failed.front().check);
@@ -165,7 +164,7 @@ bool begin_migration(Change& change, TaskId id) {
 void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trigger trigger) {
   ClusterState& state = change.state();
   const bool may_fail_in_setup = trigger == pb::TRIGGER_MOVE;
-  if (const auto error = migration_refused(state, request, change.version(), may_fail_in_setup)) {
+  if (const auto error = migration_refused(state, request, may_fail_in_setup)) {
     if (error->code == Code::kClusterBusy) {
       change.set_failure_reason(request.vm(), MigrationFailure::kBusy);
     }
@@ -174,13 +173,10 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trig
   }
   pb::Vm vm = *state.vm(request.vm());
   if (vm.moved_by() != trigger) {
-    change.set_trigger(vm, trigger);
-    if (change.version() >= ApplyVersion::kPlanner) change.put_intent(vm);
+    vm.set_moved_by(trigger);
+    change.put_intent(vm);
   }
-  const bool may_be_stopped = change.version() >= ApplyVersion::kGroupPolicies;
-  if (may_be_stopped && (is_off(vm) || request.type() != pb::MOVE_LIVE)) {
-    return move_stopped(change, request);
-  }
+  if (is_off(vm) || request.type() != pb::MOVE_LIVE) return move_stopped(change, request);
   const TaskId id = change.create_task("migrate", "vm/" + vm.name());
   pb::Task task = *state.task(id);
   pb::MigrationJob& job = *task.mutable_job();
@@ -192,7 +188,7 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trig
   job.set_job_state(static_cast<std::uint32_t>(JobState::kNew));
   job.set_state_changed_ns(change.cluster_time());
   job.set_queued_index(change.index());
-  if (change.version() >= ApplyVersion::kResources) job.set_only_from(request.source());
+  job.set_only_from(request.source());
   job.set_ignores_lock(request.ignore_locked());
   *job.mutable_parameters() = request.parameters();
   state.put(task);
@@ -203,7 +199,7 @@ void apply_migrate(Change& change, const pb::Request::Migrate& request, pb::Trig
 }
 
 void begin_due_migrations(Change& change) {
-  begin_waiting_migrations(change.state(), change.version(), change.mistakes(),
+  begin_waiting_migrations(change.state(), change.mistakes(),
                            [&change](TaskId job) { return begin_migration(change, job); });
 }
 
@@ -221,9 +217,7 @@ void follow_transfer(Change& change, InFlight& job_of,
   change.set_job_state(job_of.task, goes_on ? JobState::kRunning : JobState::kSuspended);
   settle_requests(job, "Done.", change.cluster_time());
   change.state().put(std::move(job_of.task));
-  if (change.version() < ApplyVersion::kOutages) return;
-  change.progress(command.job(),
-                  reported_progress(change.version(), command.statistics(), command.percent()));
+  change.progress(command.job(), std::min(command.percent(), kProgressWithAllMemory));
 }
 
 }  // namespace
@@ -247,11 +241,7 @@ void apply_advance_migration(Change& change, const pb::Command::AdvanceMigration
   set_phase_deadline(change, job);
   const TaskId id = job_of->task.id();
   change.state().put(std::move(job_of->task));
-  if (change.version() < ApplyVersion::kWitnesses) {
-    change.progress(id, moving ? kProgressAtMove : kProgressInTransfer);
-  } else if (moving) {
-    change.progress(id, kProgressWithAllMemory);
-  }
+  if (moving) change.progress(id, kProgressWithAllMemory);
   change.set_migration_state(job_of->vm, to, id);
 }
 
@@ -288,7 +278,6 @@ void apply_pages_complete(Change& change, const pb::Command::PagesComplete& comm
       .number("requested_pages", statistics.requested_pages())
       .number("stalled_us", static_cast<std::uint64_t>(statistics.stalled_ns() / 1000));
   change.set_migration_state(job_of->vm, MigrationState::kNoMigration, id);
-  change.progress(id, kProgressWithAllPages);
 }
 
 void apply_keep_rounds(Change& change, const pb::Command::KeepRounds& command) {
@@ -309,7 +298,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
                       target->incarnation() == command.target_incarnation() && !target->fenced();
   const bool names_process = !change.makes(Mistake::kCompleteWithoutIncarnation);
   if (!stands && names_process) return change.too_late();
-  if (change.version() >= ApplyVersion::kOutages && new_obstacle(change.state(), job)) {
+  if (new_obstacle(change.state(), job)) {
     return change.too_late();  // The leader sees the obstacle next, and aborts the migration.
   }
 
@@ -318,7 +307,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   if (follow) {
     const Duration limit = post_copy_limit(change.state(), vm, job);
     job.set_phase_deadline_ns(add(change.cluster_time(), limit));
-    if (change.version() >= ApplyVersion::kMemoryAndNames) job.set_granted_ns(limit);
+    job.set_granted_ns(limit);
   } else {
     job.set_phase(0);
     job.set_phase_deadline_ns(0);
@@ -352,7 +341,6 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   } else {
     change.set_migration_state(vm, MigrationState::kNoMigration, id);
   }
-  change.progress(id, kProgressAtComplete);
   change.put(std::move(vm));
 }
 
@@ -361,8 +349,7 @@ void apply_abort_migration(Change& change, const pb::Command::AbortMigration& co
   if (!job_of.has_value()) return;
   const std::uint32_t phase = job_of->task.job().phase();
   const bool stands = phase == command.phase() || change.makes(Mistake::kApplyUnguarded);
-  const bool fails_over =
-      change.version() >= ApplyVersion::kWitnesses && !command.restart_on().empty();
+  const bool fails_over = !command.restart_on().empty();
   if ((phase == 0 && !fails_over) || !stands) return change.too_late();
   // Pages that are given up: the target stops the guest, which is then started from its disk.
   const bool is_memory_lost = fails_over || pages_follow(job_of->vm, job_of->task);

@@ -43,7 +43,7 @@ NodeId closest_target(const Change& change, const pb::Vm& vm, pb::Request::Migra
   for (const auto& [id, node] : change.state().nodes()) {
     if (id == vm.owner() || node->state() != pb::NODE_UP || node->paused()) continue;
     request.set_target(id);
-    const auto failed = failed_checks(change.state(), vm, request, change.version());
+    const auto failed = failed_checks(change.state(), vm, request);
     const std::pair distance(!std::ranges::all_of(failed, &FailedCheck::is_made_in_setup),
                              failed.size());
     if (closest != kNoNode && least <= distance) continue;
@@ -57,7 +57,6 @@ NodeId closest_target(const Change& change, const pb::Vm& vm, pb::Request::Migra
 
 void report_ended_migration(Change& change, const pb::Task& job, MigrationState outcome,
                             const Error& error, std::string_view check) {
-  if (change.version() < ApplyVersion::kOutages) return;
   const pb::MigrationJob& row = job.job();
   // The phase is 0 both in the queue and between the change of the owner and the end of the job.
   const std::string_view phase = waits_for_its_turn(row) ? "Queued"
@@ -70,15 +69,15 @@ void report_ended_migration(Change& change, const pb::Task& job, MigrationState 
 
 void report_refused_migration(Change& change, const pb::Request::Migrate& request) {
   const pb::Vm* vm = change.state().vm(request.vm());
-  if (change.version() < ApplyVersion::kOutages || request.type() != pb::MOVE_LIVE ||
-      vm == nullptr || state_of(*vm) != VmState::kRunning || vm_busy(*vm)) {
+  if (request.type() != pb::MOVE_LIVE || vm == nullptr || state_of(*vm) != VmState::kRunning ||
+      vm_busy(*vm)) {
     return;
   }
   pb::Request::Migrate checked = request;
   if (request.target() == kNoNode && request.target_name().empty()) {
     checked.set_target(closest_target(change, *vm, request));
   }
-  const auto failed = failed_checks(change.state(), *vm, checked, change.version());
+  const auto failed = failed_checks(change.state(), *vm, checked);
   const bool is_mistaken = std::ranges::any_of(failed, [](const FailedCheck& check) {
     return check.returns == CheckReturn::kInvalidParameter ||
            check.error.code == Code::kClusterBusy;

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "cluster/base/unicode.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/links.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_hardware.h"
@@ -64,8 +63,8 @@ const pb::Node* rewired_node(const Change& change) {
 
 bool may_rewire_all_nodes(const pb::Command& command) {
   const pb::Request& request = command.request();
-  return command.has_raise_level() || request.has_add_switch() || request.has_remove_switch() ||
-         request.has_rename_switch() || request.has_rename_network() || request.has_reset() ||
+  return request.has_add_switch() || request.has_remove_switch() || request.has_rename_switch() ||
+         request.has_rename_network() || request.has_reset() ||
          request.set_property().kind() == name(ObjectKind::kNetwork);
 }
 
@@ -95,12 +94,6 @@ void settle_links_on(Change& change, NodeId node) {
 
 void settle_needs(Change& change) {
   const ClusterState& state = change.state();
-  if (version_in_force(state) < ApplyVersion::kOutages) return;
-  if (change.command().has_raise_level()) {
-    for (const auto& [name, volume] : state.volumes()) {
-      if (!is_usable(state, name)) mark_vms_on_volume(change, name);
-    }
-  }
   if (may_rewire_all_nodes(change.command())) {
     for (const auto& [id, node] : state.nodes()) settle_links_on(change, id);
   } else if (const pb::Node* node = rewired_node(change)) {

@@ -20,7 +20,6 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/state/attempts.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
@@ -39,13 +38,12 @@ void set_node_state(Change& change, pb::Node& node, pb::NodeState to, const Why&
   node.clear_is_joining();
   node.clear_storage_silent_ns();
   node.clear_holds_core_groups();
-  if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
+  node.set_changed_ns(change.state().policy_time());
   change.event("node-state", "node/" + node.name(), node.id())
       .named("from", from)
       .named("to", to)
       .reason(reason);
-  if (from == pb::NODE_UP && change.version() >= ApplyVersion::kWitnesses)
-    node.set_departure_event(change.state().cluster().last_event());
+  if (from == pb::NODE_UP) node.set_departure_event(change.state().cluster().last_event());
 }
 
 // A guest that ran is started again from its disk: its memory is gone.
@@ -81,11 +79,8 @@ void restart_operation(Change& change, pb::Vm& vm, bool owner_lives) {
 }
 
 // Whether the node has the memory that the VM will take there.
-bool has_room(const ClusterState& state, const pb::Vm& vm, const pb::Node& node,
-              ApplyVersion version) {
-  // One that is being turned off takes none any more.
-  const bool may_start = vm.has_operation() && version < ApplyVersion::kResources;
-  if (!needs_memory(vm) && !may_start && !vm.left_failed()) return true;
+bool has_room(const ClusterState& state, const pb::Vm& vm, const pb::Node& node) {
+  if (!needs_memory(vm) && !vm.left_failed()) return true;
   const pb::Task* job = state.job_of(vm);
   const bool is_owner = vm.owner() == node.id();
   const bool holds_it =
@@ -114,14 +109,12 @@ bool fails_over_by_itself(const ClusterState& state, const pb::Vm& vm,
 
 // A group that has waited for its retry period gets one more attempt, whatever its threshold is.
 bool is_retry(const Change& change, const pb::Vm& vm) {
-  return change.version() >= ApplyVersion::kPlanner && vm.left_failed() &&
-         restarts_at(change.state(), vm) <= change.state().policy_time();
+  return vm.left_failed() && restarts_at(change.state(), vm) <= change.state().policy_time();
 }
 
 bool may_own(const Change& change, const pb::Vm& vm, const pb::Node& node) {
   using enum planner::FilterId;
-  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_FAILOVER, planner::Way::kOwnership,
-                               change.version());
+  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_FAILOVER, planner::Way::kOwnership);
   const planner::Host host(change.state(), node, 0);
   return planner::filter_of(kPossibleOwners).passes(demand, host) &&
          planner::filter_of(kAntiAffinity).passes(demand, host) &&
@@ -132,7 +125,7 @@ bool may_own(const Change& change, const pb::Vm& vm, const pb::Node& node) {
 // Every process that the cluster knew has ended, so its groups have not failed one by one.
 void note_cold_start(Change& change, std::uint64_t number) {
   ClusterState& state = change.state();
-  if (change.version() < ApplyVersion::kPlanner || number <= state.cluster().cold_starts()) return;
+  if (number <= state.cluster().cold_starts()) return;
   pb::Cluster cluster = state.cluster();
   cluster.set_cold_starts(number);
   cluster.set_formed_ns(state.policy_time());
@@ -158,10 +151,8 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error, Why::
   vm.set_waits_for_room(false);
   vm.clear_waits_for_others();
   vm.set_left_failed(true);
-  if (change.version() >= ApplyVersion::kPlanner) {
-    vm.set_retry_at_ns(retry_after_failover_limit(change.state(), vm));
-    begin_retry_round(vm);
-  }
+  vm.set_retry_at_ns(retry_after_failover_limit(change.state(), vm));
+  begin_retry_round(vm);
   change.put(std::move(vm));
 }
 
@@ -169,8 +160,8 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error, Why::
 void stay_failed(Change& change, const pb::Vm& found, const std::string& reason) {
   const ClusterState& state = change.state();
   const std::string name = found.name();
-  const Recovery recovery = recovery_of(state, vm_resource(name), found.restarts_ns(),
-                                        state.policy_time(), change.version());
+  const Recovery recovery =
+      recovery_of(state, vm_resource(name), found.restarts_ns(), state.policy_time());
   leave_failed(change, found,
                {Code::kResourceFailed,
                 "The guest of VM '" + name + "' failed (" + reason +
@@ -190,7 +181,7 @@ void leave_off(Change& change, pb::Vm vm) {
   take_off(change, vm);
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
-  if (change.version() >= ApplyVersion::kPlanner) give_up_start(vm);
+  give_up_start(vm);
   change.put(std::move(vm));
 }
 
@@ -213,28 +204,22 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   // The owner has become unreachable since this was planned, so the group has to wait for it.
   const bool is_isolated =
       reason.code() != Why::OWNER_GONE && change.state().node(found->owner())->isolated();
-  if (is_isolated && change.version() >= ApplyVersion::kPlanner) return change.too_late();
+  if (is_isolated) return change.too_late();
   // The room was looked for when this was proposed; something else may have taken it since.
-  const bool needs_room = !assignment.stays_off() || change.version() < ApplyVersion::kPlanner;
-  if (compares && needs_room && !has_room(change.state(), *found, *to, change.version())) {
+  if (compares && !assignment.stays_off() && !has_room(change.state(), *found, *to)) {
     return change.too_late();
   }
-  const bool knows_groups = change.version() >= ApplyVersion::kGroupPolicies;
   // A guest that has failed and has nowhere else to go is dealt with where it is.
-  const bool has_failed =
-      change.version() >= ApplyVersion::kPlanner && owner_lives && holds_memory(*found);
+  const bool has_failed = owner_lives && holds_memory(*found);
   const bool is_in_place = has_failed && to->id() == found->owner();
-  if (knows_groups && compares && !is_in_place && !may_own(change, *found, *to)) {
+  if (compares && !is_in_place && !may_own(change, *found, *to)) {
     return change.too_late();
   }
   if ((assignment.is_off() && !is_off(*found)) || (to->paused() && to->id() != found->owner())) {
     return change.too_late();
   }
   if (assignment.stays_failed()) return stay_failed(change, *found, stored_text(reason));
-  // Its guest failed, and its owner tries again.
-  const bool is_restart = change.version() >= ApplyVersion::kResources && owner_lives &&
-                          to->id() == found->owner() && holds_memory(*found);
-  const bool is_counted = knows_groups && fails_over_by_itself(change.state(), *found, assignment);
+  const bool is_counted = fails_over_by_itself(change.state(), *found, assignment);
   const Duration now = change.state().policy_time();
   if (is_counted && now < may_fail_over_at(change.state(), *found) && !is_retry(change, *found)) {
     return leave_failed(change, *found, failed_over_too_often(change.state(), *found),
@@ -266,10 +251,10 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
                    {Code::kOperationAborted, called_first(vm) + " was taken offline.", ""});
     take_off(change, vm);
   }
-  change.set_trigger(vm, assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
+  vm.set_moved_by(assignment.is_off() ? pb::TRIGGER_DRAIN : pb::TRIGGER_FAILOVER);
   reason.set_is_in_place(!moves);
   change.give(vm, *to, reason);
-  vm.set_fails_back(is_counted || (change.version() >= ApplyVersion::kPlanner && vm.fails_back()));
+  vm.set_fails_back(is_counted || vm.fails_back());
   if (goes_offline) {
     want_resources(change, vm.name(), false);
     give_up_start(vm);
@@ -289,7 +274,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   vm.clear_fails_because();
   vm.clear_fails_for();
   if (vm.only_group()) vm.clear_moves_to();
-  if (is_restart) note_restart(*vm.mutable_restarts_ns(), now);
+  if (is_in_place) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();
   // Unless its node died while it was being stopped.
   const bool was_stopped = (vm.is_preempted() || vm.stopped_for_drain() || vm.stopped_with_host()) &&
@@ -307,7 +292,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
 
 void begin_isolation(Change& change, pb::Node& node) {
   const ClusterState& state = change.state();
-  const Duration period = longest_lease(change) - state.detection_time();
+  const Duration period = state.lease_length() - state.detection_time();
   if (period == 0) return;
   node.set_isolated(true);
   change.event("node-isolated", "node/" + node.name(), node.id())
@@ -317,20 +302,15 @@ void begin_isolation(Change& change, pb::Node& node) {
 void end_isolation(Change& change, pb::Node& node, const Why& reason) {
   if (!node.isolated()) return;
   node.set_isolated(false);
-  if (change.version() >= ApplyVersion::kPlanner) node.set_changed_ns(change.state().policy_time());
+  node.set_changed_ns(change.state().policy_time());
   change.event("node-not-isolated", "node/" + node.name(), node.id()).reason(reason);
 }
 
 void count_departure(Change& change, pb::Node& node) {
-  if (change.version() < ApplyVersion::kMembership || !note_departure(change.state(), node)) return;
+  if (!note_departure(change.state(), node)) return;
   change.event("node-quarantined", "node/" + node.name(), node.id())
       .number("for_s", change.state().cluster_dword("QuarantineDuration"));
   if (change.makes(Mistake::kForgetQuarantine)) node.clear_quarantined_until_ns();
-}
-
-// The level decides, because the entry may have been proposed just before the level was raised.
-void set_fate(const Change& change, pb::Node& node, pb::ComputerFate fate) {
-  if (version_in_force(change.state()) >= ApplyVersion::kOutages) node.set_computer_fate(fate);
 }
 
 // The leader has learned more about the computer of a fenced node. Its end is final.
@@ -340,20 +320,17 @@ void revise_fate(Change& change, const pb::Command::NodeDown& command) {
                       command.fenced() && found->computer_fate() != pb::FATE_ENDED;
   if (!stands) return change.too_late();
   pb::Node node = *found;
-  set_fate(change, node, command.computer_fate());
+  node.set_computer_fate(command.computer_fate());
   change.put(std::move(node));
 }
 
 // Nobody can run it. What a client is waiting for fails; what ran by itself will run again.
 void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   const pb::Vm* found = change.state().vm(of.vm());
-  const bool is_reset =
-      found != nullptr && found->keeps_memory() && change.version() >= ApplyVersion::kResources;
-  const bool stands =
-      found != nullptr && same_epoch(found->epoch(), of.epoch()) &&
-      (found->want() != pb::GUEST_ABSENT || is_reset) &&
-      (change.version() >= ApplyVersion::kPlanner ? !owner_lives(change.state(), *found)
-                                                  : is_guest_dead(change.state(), *found));
+  const bool is_reset = found != nullptr && found->keeps_memory();
+  const bool stands = found != nullptr && same_epoch(found->epoch(), of.epoch()) &&
+                      (found->want() != pb::GUEST_ABSENT || is_reset) &&
+                      !owner_lives(change.state(), *found);
   if (stands && is_pinned(change.state(), *found)) return change.too_late();
   if (!stands || (of.waits_for_others() && !can_wait_for_others(change.state(), *found)))
     return change.too_late();
@@ -409,14 +386,13 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   if (is_quarantined(node, change.state().policy_time())) {
     end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
     node.set_fenced(true);
-    set_fate(change, node, has_rebooted ? pb::FATE_ENDED : pb::FATE_SURVIVED);
+    node.set_computer_fate(has_rebooted ? pb::FATE_ENDED : pb::FATE_SURVIVED);
     set_node_state(change, node, pb::NODE_DOWN, why(Why::PROCESS_DEAD));
     return change.put(std::move(node));
   }
   if (!has_rebooted) adopt_unclustered_vms(change, node.id(), command.incarnation());
   node.set_incarnation(command.incarnation());
-  if (change.version() >= ApplyVersion::kConfiguration)
-    node.set_booted_wall_ns(change.command().wall_time_ns());
+  node.set_booted_wall_ns(change.command().wall_time_ns());
   node.set_fenced(false);
   node.clear_computer_fate();
   node.clear_quarantined_until_ns();
@@ -424,9 +400,7 @@ void apply_node_joined(Change& change, const pb::Command::NodeJoined& command) {
   if (node.paused_until_start() && !is_restore) {
     node.set_paused(false);
     node.set_paused_until_start(false);
-    if (change.version() >= ApplyVersion::kOutages) {
-      end_drain(change, node, DrainStatus::kFailed, node.name() + " restarted during its drain.");
-    }
+    end_drain(change, node, DrainStatus::kFailed, node.name() + " restarted during its drain.");
     node.clear_drain();
     change.event("node-resumed", "node/" + node.name(), node.id());
     note_restart_of_drained(change, node.id());
@@ -444,17 +418,16 @@ void apply_node_down(Change& change, const pb::Command::NodeDown& command) {
                          (found->state() == pb::NODE_UP || (command.fenced() && !found->fenced()));
   if (!says_more) return revise_fate(change, command);
   pb::Node node = *found;
-  if (command.fenced()) set_fate(change, node, command.computer_fate());
+  if (command.fenced()) node.set_computer_fate(command.computer_fate());
   node.set_fenced(node.fenced() || command.fenced());
   end_drain(change, node, DrainStatus::kFailed, node.name() + " went Down while it was drained.");
   if (command.fenced()) end_isolation(change, node, why(Why::PROCESS_DEAD));
   if (node.state() == pb::NODE_UP) {
-    set_node_state(change, node, pb::NODE_DOWN, change.reason(command.reason()));
+    set_node_state(change, node, pb::NODE_DOWN, change.reason());
     if (!command.fenced()) begin_isolation(change, node);
     if (!command.left()) count_departure(change, node);
   } else {
-    change.event("node-fenced", "node/" + node.name(), node.id())
-        .reason(change.reason(command.reason()));
+    change.event("node-fenced", "node/" + node.name(), node.id()).reason(change.reason());
   }
   hold_core_groups(change, command, node);
   change.put(std::move(node));
@@ -518,7 +491,7 @@ void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& 
 
 void apply_failover(Change& change, const pb::Command::Failover& command) {
   for (const pb::Command::Failover::Assignment& assignment : command.assignments()) {
-    fail_over(change, assignment, change.reason(command.reason()));
+    fail_over(change, assignment, change.reason());
     settle_group(change, assignment.vm());
   }
 }

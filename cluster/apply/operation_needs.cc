@@ -7,7 +7,6 @@
 #include "cluster/apply/volume.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/state/disks.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/storage_silence.h"
 #include "cluster/state/vm_files.h"
 
@@ -124,7 +123,7 @@ std::vector<const pb::Vm*> users_of_disk(const ClusterState& state, const std::s
 }  // namespace
 
 std::set<NodeId> acknowledging_hosts(const ClusterState& state, const pb::Request& request) {
-  if (version_in_force(state) < ApplyVersion::kWitnesses || request.has_create_vm()) return {};
+  if (request.has_create_vm()) return {};
   const Operands operands = operands_of(state, request);
   std::vector<const pb::Vm*> vms = users_of_disk(state, operands.open_disk);
   const bool is_about_disks =

@@ -42,7 +42,6 @@ void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
 
 // Returns when the VM's guest failed, as its owner has reported, or else the present.
 std::int64_t failure_time_of(const Change& change, const pb::Vm& vm) {
-  if (change.version() < ApplyVersion::kWitnesses) return change.wall_time();
   for (const auto& assignment : change.command().failover().assignments()) {
     if (assignment.vm() == vm.name() && assignment.failed_ns() != 0)
       return std::min(assignment.failed_ns(), change.wall_time());
@@ -54,7 +53,6 @@ std::int64_t failure_time_of(const Change& change, const pb::Vm& vm) {
 Duration passed_at(const Change& change, std::int64_t time) {
   const auto& events = change.state().events();
   Duration passed = change.state().cluster().passed_ns();
-  if (change.version() < ApplyVersion::kWitnesses) return passed;
   for (auto row = events.rbegin(); row != events.rend() && passed != 0; ++row) {
     const pb::EventRecord& event = *row->second;
     if (event.wall_time_ns() - passed <= time) break;
@@ -78,7 +76,7 @@ pb::Outage new_outage(const Change& change, const pb::Vm& before, pb::Outage::Ca
       outage.set_start_ns(std::min(seen + passed_at(change, seen), change.wall_time()));
     outage.set_is_estimate(!command.last_seen().is_exit());
     const std::int64_t unrecorded = command.last_seen().unrecorded_ns();
-    if (unrecorded != 0 && change.version() >= ApplyVersion::kWitnesses) {
+    if (unrecorded != 0) {
       outage.set_start_ns(std::min(unrecorded, outage.start_ns()));
       outage.set_is_estimate(true);
     }
@@ -123,8 +121,7 @@ void begin_outage(Change& change, const pb::Vm& vm, pb::Outage outage) {
 std::int64_t end_time_of(const Change& change, const pb::Vm& vm) {
   const pb::Command::VmStep& step = change.command().vm_step();
   const pb::Command::FinishMigration& finish = change.command().finish_migration();
-  if (change.version() < ApplyVersion::kWitnesses || vm.want() != pb::GUEST_RUNNING)
-    return change.wall_time();
+  if (vm.want() != pb::GUEST_RUNNING) return change.wall_time();
   if (finish.vm() == vm.name() && finish.resumed_ns() != 0 && open_wait(vm) == nullptr)
     return std::min(with_all_advances(change.state(), finish.resumed_ns()), change.wall_time());
   if (step.vm() != vm.name() || step.running_ns() == 0) return change.wall_time();
@@ -138,7 +135,6 @@ void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
   outage.set_restarted(vm.boot_id() != outage.guest().boot_id() && vm.origin() == pb::ORIGIN_FRESH);
   outage.set_resumed_in_place(is_same_guest(outage.guest(), guest_id_of(vm)) &&
                               owner_lives(change.state(), vm));
-  if (change.version() < ApplyVersion::kWitnesses) return;
   if (!holds_memory(vm)) outage.clear_resumed_in_place();
   // The guest may have recovered before its node could say so, or may never have stopped.
   if (outage.is_wait() || (outage.cause() == pb::Outage::HOST_LOST && outage.resumed_in_place()))
@@ -220,10 +216,9 @@ void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
 
 // Returns true if another guest has taken over, and the cluster is now having that one stopped.
 bool holds_next_guest(const Change& change, const pb::Vm& vm) {
-  return change.version() >= ApplyVersion::kWitnesses && open_outage(vm) != nullptr &&
-         !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) && vm.job() == 0 &&
-         is_in_service(change.state(), vm) && !is_starting(vm) && owner_lives(change.state(), vm) &&
-         is_held_still(change.state(), vm);
+  return open_outage(vm) != nullptr && !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) &&
+         vm.job() == 0 && is_in_service(change.state(), vm) && !is_starting(vm) &&
+         owner_lives(change.state(), vm) && is_held_still(change.state(), vm);
 }
 
 void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause cause) {
@@ -249,8 +244,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
       record_blackout_before_wait(change, vm);
     } else if (holds_next_guest(change, vm)) {
       end_outage_before_hold(change, vm, *cause);
-    } else if (is_open && cause == pb::Outage::HOST_LOST &&
-               change.version() >= ApplyVersion::kWitnesses) {
+    } else if (is_open && cause == pb::Outage::HOST_LOST) {
       doubt_open_outage(change, vm);
     }
     return;
@@ -291,7 +285,7 @@ void record_pauses(Change& change, const pb::GuestPauses& measured) {
     // The guest may turn out to have stopped before a migration ended.
     const auto known = std::ranges::find(vm.outages(), outage.end_ns(), &pb::Outage::end_ns);
     if (outage.restarted() && known != vm.outages().end() &&
-        outage.start_ns() < known->start_ns() && change.version() >= ApplyVersion::kWitnesses) {
+        outage.start_ns() < known->start_ns()) {
       record_restart_in_jobs(change, vm.name(), outage.start_ns(), known->start_ns() + 1);
     }
   }
@@ -326,15 +320,12 @@ void settle_outages(Change& change) {
     const pb::Vm* vm = state.vm(name);
     if (vm == nullptr) continue;
     settle_outages_of(change, *vm);
-    if (change.version() < ApplyVersion::kWitnesses) continue;
     record_boot_in_jobs(change, *state.vm(name));
     note_service(change, *state.vm(name));
   }
-  if (change.version() >= ApplyVersion::kWitnesses) {
-    for (const pb::GuestPauses& guest : change.command().vm_step().history())
-      record_pauses(change, guest);
-    record_silent_guest(change, change.command().vm_step());
-  }
+  for (const pb::GuestPauses& guest : change.command().vm_step().history())
+    record_pauses(change, guest);
+  record_silent_guest(change, change.command().vm_step());
   for (const NodeId node : change.nodes_that_came_or_went()) {
     for (const pb::Vm* group : state.groups_on(node)) {
       if (!group->only_group()) settle_outages_of(change, *group);

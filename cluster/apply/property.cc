@@ -15,7 +15,6 @@
 #include "cluster/apply/volume.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
@@ -189,12 +188,12 @@ std::optional<Error> change_refused(const ClusterState& state, ObjectKind kind,
 void apply_set_property(Change& change, const pb::Request::SetProperty& request) {
   ClusterState& state = change.state();
   const auto kind = object_kind_named(request.kind());
-  if (change.version() >= ApplyVersion::kResources && kind && !state.has(*kind, request.object())) {
+  if (kind && !state.has(*kind, request.object())) {
     Error error = no_such_object({*kind, request.object()});
-    error.code = Code::kResourceNotFound;  // as it was before there were words for each
+    error.code = Code::kResourceNotFound;  // for every kind of object
     return change.refuse(error);
   }
-  if (!kind.has_value() || !state.has(*kind, request.object())) {
+  if (!kind) {
     return change.refuse({Code::kResourceNotFound,
                           "There is no object '" + std::string(cut_to_bytes(request.kind(), 20)) +
                               "/" + std::string(cut_to_bytes(request.object(), 80)) + "'.",
@@ -208,12 +207,6 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
     return change.refuse(*error);
   }
   const std::string_view property = spec.value()->name;
-  const bool is_long = is_hardware_json(property) && is_long_json(value.value().text());
-  if (is_long && change.version() < ApplyVersion::kOutages) {
-    return change.refuse({Code::kInvalidData,
-                          "A value of this length needs ClusterFunctionalLevel 13.",
-                          "Run: failsim upgrade"});
-  }
   if (request.has_expected() &&
       request.expected() != to_text(state.property(*kind, request.object(), property))) {
     return change.refuse({Code::kRevisionMismatch,
@@ -226,16 +219,14 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   if (const auto error = change_refused(state, *kind, request.object(), property, value.value())) {
     return change.refuse(*error);
   }
-  if (change.version() >= ApplyVersion::kMembership && property == "NodeWeight" &&
-      value.value().number() == 0) {
+  if (property == "NodeWeight" && value.value().number() == 0) {
     const auto error = vote_needed(state, *state.node_named(request.object()));
     if (error) return change.refuse(*error);
   }
   if (*kind == ObjectKind::kVolume) settle_volume(change, request.object());  // as it was until now
   note_configuration(change, {*kind, request.object()});
-  const PostCopyLimits limits = post_copy_limits(state);
   const Value previous = state.property(*kind, request.object(), property);
-  if (is_hardware_json(property) && version_in_force(state) >= ApplyVersion::kHardware) {
+  if (is_hardware_json(property)) {
     const auto error = write_hardware_json(state, request.object(), property, value.value().text());
     if (error) return change.refuse(*error);
   } else if (*kind == ObjectKind::kNetwork) {
@@ -243,7 +234,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   } else if (!is_lost(change, property)) {
     state.put_property(*kind, request.object(), property, value.value());
   }
-  extend_post_copies(state, limits, change.version());
+  extend_post_copies(state);
   change.note_slots();
   if (*kind == ObjectKind::kResource) {
     note_behaviour(change, request.object(), property, value.value());

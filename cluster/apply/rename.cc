@@ -203,10 +203,6 @@ void apply_rename_network(Change& change, const pb::Request::RenameNetwork& requ
   for (NetworkId one = 1; one <= state.layout().networks; ++one) {
     all.push_back(one == id ? to : state.names().network(one));
   }
-  if (change.version() < ApplyVersion::kOutages && folded(to) == "cluster") {
-    return change.refuse({Code::kInvalidParameter, "This name needs ClusterFunctionalLevel 13.",
-                          "Run: failsim upgrade"});
-  }
   ClusterNames names = state.names();
   if (const auto error = name_networks(names, all)) return change.refuse(*error);
   if (from == to) return report_rename(change, "network", from, to);
@@ -226,7 +222,7 @@ void apply_rename_network(Change& change, const pb::Request::RenameNetwork& requ
     if (network == nullptr || folded(network->text()) != folded(from)) continue;
     state.put_property(ObjectKind::kResource, name, "Network", Value::sz(to));
   }
-  if (change.version() >= ApplyVersion::kOutages) rename_uplinks(state, from, to);
+  rename_uplinks(state, from, to);
   report_rename(change, "network", from, to);
 }
 
@@ -243,9 +239,7 @@ void apply_rename_volume(Change& change, const pb::Request::RenameVolume& reques
   if (from == to) return report_rename(change, "volume", from, to);
   const auto moved = [&](const std::string& path) {
     // The configuration folder of a VM may be the root of the volume.
-    const bool has_roots = change.version() >= ApplyVersion::kOutages;
-    return volume_of_path(state, has_roots ? as_folder(path) : path) == from ? path_on(path, to)
-                                                                             : path;
+    return volume_of_path(state, as_folder(path)) == from ? path_on(path, to) : path;
   };
   for (const auto& [key, disk] : state.disks()) {
     const std::string path = moved(disk->path());

@@ -89,7 +89,7 @@ void accept_for_group(Change& change, const std::string& name, std::string_view 
 void fail(Change& change, pb::Resource resource, const Why& reason) {
   const Duration now = change.state().policy_time();
   const Recovery recovery =
-      recovery_of(change.state(), resource.name(), resource.restarts_ns(), now, change.version());
+      recovery_of(change.state(), resource.name(), resource.restarts_ns(), now);
   resource.set_again_at_ns(recovery.again_at);
   if (recovery.restarts && !change.makes(Mistake::kForgetRestarts))
     note_restart(*resource.mutable_restarts_ns(), now);
@@ -323,7 +323,7 @@ void apply_offline_resource(Change& change, const pb::Request::OfflineResource& 
 void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
   const Duration now = change.state().policy_time();
   const Recovery recovery =
-      recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now, change.version());
+      recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now);
   if (recovery.restarts) note_restart(*vm.mutable_restarts_ns(), now);
   change.event("resource-state", "resource/" + vm_resource(vm.name()), vm.owner())
       .named("from", from)
@@ -336,7 +336,7 @@ void recover_vm(Change& change, pb::Vm& vm, pb::ResourceState from) {
   vm.set_asked_to_fail(false);
   vm.set_left_failed(true);
   vm.set_gives_up(recovery.leaves);
-  if (recovery.leaves && change.version() >= ApplyVersion::kPlanner) {
+  if (recovery.leaves) {
     note_failure_on_owner(change, vm);
     vm.set_retry_at_ns(recovery.keeps_trying ? 0 : recovery.again_at);
   }
@@ -425,7 +425,7 @@ void apply_resource_step(Change& change, const pb::Command::ResourceStep& comman
   if (!stands) return change.too_late();
   const std::string group = found->group();
   if (command.to() == pb::RESOURCE_FAILED) {
-    fail(change, *found, change.reason(command.reason()));
+    fail(change, *found, change.reason());
   } else {
     pb::Resource resource = *found;
     resource.clear_again_at_ns();

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "cluster/apply/volume.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/storage_spaces.h"
 
 namespace failsim {
@@ -129,15 +128,14 @@ bool may_concern_pool(Change& change) {
   const pb::Request& request = change.command().request();
   const Applied& applied = change.applied();
   return applied.nodes || applied.volumes || applied.cluster_properties ||
-         request.set_property().kind() == name(ObjectKind::kNode) || request.has_advance_time() ||
-         change.command().has_raise_level();
+         request.set_property().kind() == name(ObjectKind::kNode) || request.has_advance_time();
 }
 
 }  // namespace
 
 void settle_storage_spaces(Change& change) {
   const ClusterState& state = change.state();
-  if (!may_concern_pool(change) || version_in_force(state) < ApplyVersion::kOutages) return;
+  if (!may_concern_pool(change)) return;
   // The pool may just have been disabled.
   if (!has_pool(state) && !change.applied().cluster_properties) return;
   // S2DRepairTime also applies to the repairs that are under way.

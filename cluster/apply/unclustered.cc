@@ -151,7 +151,7 @@ void settle_unclustered_vms(Change& change) {
   std::set<NodeId> nodes = change.nodes_that_came_or_went();
   std::set<std::string> names;
   const auto consider = [&](const pb::Vm* vm) {
-    if (vm != nullptr && belongs_to_computer(state, *vm)) names.insert(vm->name());
+    if (vm != nullptr && vm->is_unclustered()) names.insert(vm->name());
   };
   for (const NodeId node : nodes) {
     for (const pb::Vm* vm : state.groups_on(node)) consider(vm);

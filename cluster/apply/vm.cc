@@ -39,33 +39,6 @@
 namespace failsim {
 namespace {
 
-// The names that ApplyVersion::kFirstRelease knows, in its words.
-std::optional<Error> name_refused_at_first(std::string_view name) {
-  constexpr std::string_view kVerbs[] = {
-      "all",  "cancel", "cluster",  "create", "delete", "down",   "events", "fault",
-      "get",  "group",  "help",     "job",    "kill",   "list",   "logs",   "migrate",
-      "node", "pause",  "property", "ps",     "reset",  "resume", "save",   "scenario",
-      "set",  "show",   "simulate", "start",  "status", "stop",   "task",   "turn-off",
-      "up",   "vm",     "wait",     "watch"};
-  constexpr std::string_view kLetters =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
-  std::string message;
-  if (name.empty()) {
-    message = "A VM needs a name.";
-  } else if (name.size() > 64) {
-    message = "A VM name of " + std::to_string(name.size()) + " characters is too long.";
-  } else if (name.find_first_not_of(kLetters) != std::string_view::npos ||
-             kLetters.find(name.front()) >= kLetters.find('-')) {
-    message = "A VM cannot have a name with such characters.";
-  } else if (std::find(std::begin(kVerbs), std::end(kVerbs), name) != std::end(kVerbs)) {
-    message = "A VM cannot be called '" + std::string(name) + "': that is the name of a command.";
-  }
-  if (message.empty()) return std::nullopt;
-  return Error{Code::kInvalidParameter, message,
-               "Choose a name of 1 to 64 letters, digits, '-', '_' or '.' that begins with a "
-               "letter or digit and is not the name of a command."};
-}
-
 std::optional<Error> no_room(const ClusterState& state, const pb::Node& node, std::uint64_t bytes) {
   const std::uint64_t free = state.memory_free(node);
   if (bytes <= free) return std::nullopt;
@@ -100,13 +73,13 @@ NodeId emptiest_node(const ClusterState& state, std::uint64_t bytes) {
 }
 
 bool waits_for_computer(const ClusterState& state, const pb::Vm& vm) {
-  return state.node(vm.owner())->state() != pb::NODE_UP && belongs_to_computer(state, vm);
+  return state.node(vm.owner())->state() != pb::NODE_UP && vm.is_unclustered();
 }
 
 // Only the planner knows the obstacle. The event that began the wait has its explanation.
 Error why_vm_waits(const Change& change, const pb::Vm& vm) {
   Error error = no_room_for(change, vm, "no node meets its needs");
-  if (belongs_to_computer(change.state(), vm)) return error;
+  if (vm.is_unclustered()) return error;
   const auto& events = change.state().events();
   for (auto row = events.rbegin(); row != events.rend(); ++row) {
     const pb::EventRecord& event = *row->second;
@@ -130,12 +103,12 @@ void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
   vm.set_waits_for_room(false);
   vm.set_left_failed(false);
-  if (change.version() >= ApplyVersion::kPlanner) give_up_start(vm);
+  give_up_start(vm);
   const std::string name = vm.name();
   change.put(std::move(vm));
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
-  if (change.version() >= ApplyVersion::kPlanner) settle_group(change, name);
+  settle_group(change, name);
 }
 
 // What its files have to say against the method.
@@ -175,7 +148,6 @@ std::string make_guid(const ClusterState& state, const std::string& name, Index 
 
 void note_persistent_state(Change& change, const std::string& group, bool online) {
   ClusterState& state = change.state();
-  if (change.version() < ApplyVersion::kGroupPolicies) return;
   if (!state.is_set(ObjectKind::kGroup, group, "PersistentState")) return;
   state.put_property(ObjectKind::kGroup, group, "PersistentState", Value::dword(online ? 1 : 0));
 }
@@ -189,11 +161,8 @@ VmMethod way_offline(const Change& change, const pb::Vm& vm) {
   const std::uint64_t next = action("NextOfflineAction");
   const VmMethod method = kByAction[next < std::size(kByAction) ? next : action("OfflineAction")];
   // A paused guest cannot shut down. Saving it loses nothing.
-  const bool saves_paused =
-      change.version() >= ApplyVersion::kPlanner && method != VmMethod::kTurnOff;
-  if (saves_paused && state_of(vm) == VmState::kPaused) return VmMethod::kSavePaused;
-  if (!shuts_down(method) || change.version() >= ApplyVersion::kTimedOperations) return method;
-  return change.version() >= ApplyVersion::kMembership ? VmMethod::kShutdown : VmMethod::kTurnOff;
+  const bool saves = method != VmMethod::kTurnOff && state_of(vm) == VmState::kPaused;
+  return saves ? VmMethod::kSavePaused : method;
 }
 
 void use_up_next_offline_action(Change& change, const std::string& vm) {
@@ -207,9 +176,8 @@ Why why_no_room(const Change& change, const pb::Vm& vm, const std::string& obsta
   if (waits_for_computer(change.state(), vm))
     return in_words(owner_out_of_reach(change.state(), vm).message);
   const pb::Node& owner = *change.state().node(vm.owner());
-  const bool has_owner = change.version() >= ApplyVersion::kResources &&
-                         owner.state() == pb::NODE_UP &&
-                         owner.incarnation() == vm.owner_incarnation();
+  const bool has_owner =
+      owner.state() == pb::NODE_UP && owner.incarnation() == vm.owner_incarnation();
   Why reason = why(obstacle.empty() ? Why::NO_FREE_MEMORY : Why::NO_ELIGIBLE_NODE, obstacle);
   reason.set_subject(has_owner ? "VM '" + vm.name() + "' cannot start, because "
                                : "The node of VM '" + vm.name() + "' is gone, and ");
@@ -231,8 +199,7 @@ Error no_room_for(const Change& change, const pb::Vm& vm, const std::string& obs
 
 std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const pb::Node& node) {
   using enum planner::FilterId;
-  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_START, planner::Way::kStart,
-                               change.version());
+  const planner::Demand demand(change.state(), &vm, pb::TRIGGER_START, planner::Way::kStart);
   std::vector<planner::Refusal> refusals = planner::refusals(demand, node);
   if (auto error = planner::first_of(refusals, {kNotPaused, kMemory})) return error;
   // A VM may be started while its owner is Down. It then starts on the node that takes it over.
@@ -243,12 +210,9 @@ std::optional<Error> start_refused(const Change& change, const pb::Vm& vm, const
 
 void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   ClusterState& state = change.state();
-  const bool is_first = change.version() == ApplyVersion::kFirstRelease;
-  const auto refused =
-      is_first ? name_refused_at_first(request.name()) : vm_name_refused(request.name());
-  if (refused) return change.refuse(*refused);
+  if (const auto error = vm_name_refused(request.name())) return change.refuse(*error);
   if (auto error = vm_resource_name_taken(state, request.name())) return change.refuse(*error);
-  const std::string known = is_first ? request.name() : state.vm_name(request.name());
+  const std::string known = state.vm_name(request.name());
   if (state.vm(known) != nullptr) {
     return change.refuse(
         {Code::kAlreadyExists, "A VM called '" + known + "' already exists.",
@@ -293,7 +257,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   vm.set_name(request.name());
   vm.set_vm_id(make_guid(state, vm.name(), change.index()));
   *vm.mutable_config() = request.config();
-  if (change.version() >= ApplyVersion::kConfiguration) vm.set_created_wall_ns(change.wall_time());
+  vm.set_created_wall_ns(change.wall_time());
   vm.set_owner(owner);
   vm.set_owner_incarnation(node->incarnation());
   vm.set_state(static_cast<std::uint32_t>(VmState::kTurnedOff));
@@ -311,9 +275,8 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
     vm.set_guest_name(guest);
   } else if (state.vm_of_guest(vm.name()) != nullptr) {
     // In a seeded cluster, the VM that had this name before its rename has the same GUID.
-    if (change.version() >= ApplyVersion::kConditionalWrites)
-      vm.set_vm_id(
-          make_guid(state, vm.name() + "," + std::to_string(change.index()), change.index()));
+    vm.set_vm_id(
+        make_guid(state, vm.name() + "," + std::to_string(change.index()), change.index()));
     vm.set_guest_name(spare_guest_name(vm.name(), vm.vm_id()));
   }
   if (!request.hardware().id().empty()) {
@@ -324,7 +287,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   std::optional<HardwareEdit> hardware;
   std::optional<pb::Disk> disk;
   if (request.hardware().ByteSizeLong() != 0) {
-    hardware = begin_edit(state, vm).take();
+    hardware = begin_edit(state, vm);
     Result<std::optional<pb::Disk>> equipped = equip(state, *hardware, request.hardware());
     if (!equipped) return change.refuse(equipped.error());
     disk = equipped.take();
@@ -370,7 +333,7 @@ void apply_delete_vm(Change& change, const pb::Request::DeleteVm& request) {
   change.applied().vms.insert({vm->name(), guest_name_of(*vm)});
   if (request.disks()) delete_disks_of(change, *vm);
   remove_resources(change, request.vm());
-  if (change.version() >= ApplyVersion::kTimedOperations) forget_provider(change, request.vm());
+  forget_provider(change, request.vm());
   change.state().erase_group(request.vm());
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
@@ -380,9 +343,7 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
   const pb::Vm* found = change.state().vm(request.vm());
   if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
   const auto method = vm_method_of(request.method());
-  const bool is_known =
-      change.version() >= ApplyVersion::kTimedOperations || method < VmMethod::kForceShutdown;
-  if (!method.has_value() || !is_known || !is_asked_for(*method)) {
+  if (!method.has_value() || !is_asked_for(*method)) {
     return change.refuse({Code::kInvalidParameter,
                           "There is no method " + std::to_string(request.method()) + ".",
                           "Use start, save, reset, pause, resume or turn-off."});
@@ -418,10 +379,8 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
     const pb::Node* const chosen = change.state().node(request.place());
     const bool will_do = chosen != nullptr && chosen->state() == pb::NODE_UP && is_off(*found);
     if (will_do) place = chosen;
-    const auto error = change.version() < ApplyVersion::kGroupPolicies
-                           ? no_room(change.state(), *place, found->config().memory_bytes())
-                           : start_refused(change, *found, *place);
-    const bool may_defer = change.version() >= ApplyVersion::kPlanner && is_off(*found);
+    const auto error = start_refused(change, *found, *place);
+    const bool may_defer = is_off(*found);
     if (error.has_value() && !(may_defer && request.preempts())) return change.refuse(*error);
     const bool has_to_wait =
         error.has_value() ||
@@ -437,7 +396,7 @@ void apply_vm_method(Change& change, const pb::Request::VmMethod& request) {
   if (*method == VmMethod::kStartUp) {
     vm.clear_restarts_ns();  // somebody looks after it
     begin_retry_round(vm);
-    change.set_trigger(vm, pb::TRIGGER_START);
+    vm.set_moved_by(pb::TRIGGER_START);
   }
   if (place->id() != vm.owner()) change.give(vm, *place, why(Why::MOVED_WHILE_OFF));
   const bool is_stopped = is_turned_off || *method == VmMethod::kSave;
@@ -477,9 +436,8 @@ void apply_preempt(Change& change, const pb::Command::Preempt& command) {
   const auto priority = [&state = change.state()](const std::string& group) {
     return state.property(ObjectKind::kGroup, group, "Priority").number();
   };
-  if (change.version() >= ApplyVersion::kPlanner &&
-      (change.state().group(command.by()) == nullptr ||
-       priority(command.by()) <= priority(command.vm()))) {
+  if (change.state().group(command.by()) == nullptr ||
+      priority(command.by()) <= priority(command.vm())) {
     return change.too_late();
   }
   pb::Vm vm = *found;
@@ -511,10 +469,9 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
   const Plan& plan = plan_under_way(vm);
   change.vm_event("vm-operation-failed", vm)
       .text("method", name(plan.method))
-      .reason(change.reason(command.message()));
+      .reason(change.reason());
   const bool saving = plan.method == VmMethod::kSave || plan.method == VmMethod::kSavePaused;
-  const bool is_incompatible = result == VMTaskResult::kIncompatibleSavedStateError &&
-                               change.version() >= ApplyVersion::kTimedOperations;
+  const bool is_incompatible = result == VMTaskResult::kIncompatibleSavedStateError;
   const std::string next = is_incompatible
                                ? "'failsim vm discard-saved-state " + quoted_name(vm.name()) +
                                      "' lets the VM boot from its disk."
@@ -525,7 +482,7 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
   const bool ends_move = task != nullptr && task->kind() == "move" && is_moved_by_cluster(vm);
   const bool is_retried = plan.method == VmMethod::kStartUp && !vm.has_saved_state() &&
                           (vm.requested() == pb::REQUESTED_ONLINE || ends_move);
-  if (vm.moves_to() != kNoNode && change.version() >= ApplyVersion::kPlanner) {
+  if (vm.moves_to() != kNoNode) {
     note_failed_move(change, vm, vm.moves_to(), command.message(), false);
   }
   change.abandon(vm, result, error_of(failure_of(result, command.message(), next)));

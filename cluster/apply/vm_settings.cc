@@ -13,7 +13,6 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/state/disks.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/vm/vm_config.h"
 
 namespace failsim {
@@ -28,7 +27,6 @@ std::optional<Error> set_options(const ClusterState& state, HardwareEdit& edit,
                  "VM '" + edit.vm.name() + "' is of generation 1, which has no Secure Boot.",
                  "Create a VM with --generation 2."};
   }
-  if (auto error = passive::too_new(changes.settings(), functional_level(state))) return error;
   pb::VmOptions& options = *edit.settings().mutable_options();
   const pb::VmOptions before = effective_options(options);
   Result<std::string> settings =

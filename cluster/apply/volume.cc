@@ -283,7 +283,7 @@ void finish_storage_move(Change& change, pb::Vm& vm) {
       return moving.contains(folded(path)) ? path_on(path, to) : path;
     });
   }
-  if (change.version() >= ApplyVersion::kOutages) move_other_files(change.state(), vm, to);
+  move_other_files(change.state(), vm, to);
   vm.set_volume(to);
   change.vm_event("storage-moved", vm).text("to", vm.volume());
   end_storage_move(change, vm, {});

@@ -51,7 +51,6 @@ std::optional<Error> witness_needed(const ClusterState& state) {
 }
 
 bool answer_for_witness(Change& change, const std::string& resource, pb::ResourceState to) {
-  if (change.version() < ApplyVersion::kOutages) return false;
   const ClusterState& state = change.state();
   if (!stands_for_witness(state, resource)) return false;
   if (const auto error = to == pb::RESOURCE_ONLINE ? std::nullopt : witness_needed(state)) {

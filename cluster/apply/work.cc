@@ -23,7 +23,7 @@ void take_back(Change& change, pb::Vm& vm, const pb::Failure& failure) {
   const Work work = work_under_way(vm);
   const bool stays_off = work == Work::kBoot || work == Work::kRestore || work == Work::kMerge;
   if (work != Work::kMerge) note_persistent_state(change, vm.name(), !stays_off);
-  if (vm.moves_to() != kNoNode || change.version() < ApplyVersion::kPlanner) {
+  if (vm.moves_to() != kNoNode) {
     note_failed_move(change, vm, vm.moves_to(), failure.message(),
                      result_of(failure) == VMTaskResult::kCancelled);
   }
@@ -72,7 +72,7 @@ void finish_work(Change& change, pb::Vm& vm) {
 
 void begin_work(Change& change, pb::Vm& vm) {
   const Work work = step_under_way(vm).takes;
-  if (work == Work::kNone || change.version() < ApplyVersion::kTimedOperations) return;
+  if (work == Work::kNone) return;
   end_work(vm);
   const ClusterState& state = change.state();
   const Course course = course_of(state, vm, work);
@@ -173,7 +173,7 @@ void take_turn(Change& change, const pb::Vm& found) {
     case VmTransition::Kind::kFails:
       vm.set_asked_to_fail(true);
       vm.set_fails_because(stored_text(why(turn->reason)));
-      if (change.version() >= ApplyVersion::kWitnesses) vm.set_fails_for(turn->reason);
+      vm.set_fails_for(turn->reason);
       change.begin(vm, VmMethod::kTurnOff, 0);
       break;
   }

@@ -37,7 +37,7 @@ constexpr Reason kReasons[] = {
      "No leader has confirmed the state of the answering node, as during an election."},
     {ReasonId::kIncompleteDiagnosis, "incomplete-diagnosis", Subject::kCluster, Severity::kWarning,
      "not diagnosed", "has an incomplete list of problems", "See: failsim node list",
-     "No node answered, or the node runs an older release. Only commands report this."},
+     "No node answered. Only commands report this."},
     {ReasonId::kForcedQuorum, "forced-quorum", Subject::kCluster, Severity::kWarning,
      "forced quorum", "is running with forced quorum", "See: failsim explain quorum",
      "Quorum was forced, and a majority of the nodes has not returned yet."},

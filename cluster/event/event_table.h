@@ -81,7 +81,7 @@ inline constexpr EventKind kKinds[] = {
      "The hardware, the checkpoints or the key-value data of a VM changed.",
      {kVm, {"change", kText, "the request that changed it, such as `add-adapter`", true}}},
     {"hardware-invalid",
-     "An upgrade could not convert hardware that was stored as JSON. The property keeps its value.",
+     "An upgrade could not convert hardware that was stored as JSON.",
      {{"reason", kText, "what is wrong with the JSON"}},
      EventLevel::kWarning},
     {"disk",
@@ -391,7 +391,8 @@ inline constexpr EventKind kKinds[] = {
      EventLevel::kCritical},
     {"quorum-not-forced", "Forced quorum ended, because a majority of the nodes is Up again.", {}},
     {"functional-level",
-     "The cluster functional level was raised, because every node runs a newer version.",
+     "The cluster functional level was raised. Only the history of an upgraded cluster has this "
+     "event.",
      {{"functional_level", kNumber, "the new value of `ClusterFunctionalLevel`", true}}},
     {"interface-up",
      "A node can reach the other nodes on this network again.",

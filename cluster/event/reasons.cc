@@ -5,7 +5,6 @@
 
 #include "cluster/base/units.h"
 #include "cluster/event/event_record.h"
-#include "cluster/event/older_reasons.h"
 
 namespace failsim {
 namespace {
@@ -167,11 +166,11 @@ Why why_after(Why::Code code, Duration time) {
 }
 
 Why reason_of(const pb::EventRecord& event) {
-  return event.context().has_reason() ? event.context().reason() : reason_in_older_event(event);
+  return event.context().reason();
 }
 
 Why::Code reason_code(const pb::EventRecord& event) {
-  return event.context().has_reason() ? event.context().reason().code() : reason_of(event).code();
+  return event.context().reason().code();
 }
 
 bool is_failover(const pb::EventRecord& event) {

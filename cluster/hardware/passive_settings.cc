@@ -104,18 +104,4 @@ std::string_view value_in(std::string_view stored, std::string_view name) {
   return value_in(stored, *std::ranges::find(kSettings, name, &Setting::name));
 }
 
-std::optional<Error> too_new(std::string_view changes, std::uint32_t level) {
-  for (const std::string_view assignment : assignments_in(changes)) {
-    const std::string name = folded(assignment.substr(0, assignment.find('=')));
-    for (const Setting& setting : kSettings) {
-      if (setting.level <= level || folded(setting.name) != name) continue;
-      return Error{Code::kInvalidParameter,
-                   std::string(setting.name) + " needs ClusterFunctionalLevel " +
-                       std::to_string(setting.level) + ".",
-                   "Run: failsim upgrade"};
-    }
-  }
-  return std::nullopt;
-}
-
 }  // namespace failsim::passive

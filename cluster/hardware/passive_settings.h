@@ -3,7 +3,7 @@
 // Provisioning tools set dozens of tuning options and read them back. Each is one row here, and
 // becomes a property of the object model. A VM, an adapter, a drive and a disk each store those of
 // their settings that differ from the default, in one text such as "AllowTeaming=On|VmqWeight=0".
-// Apply checks that text against this table, so a new row needs a new functional level.
+// Apply checks that text against this table, so a new row needs a new format.
 // An adapter's ClusterMonitored is stored here too, although it acts (cluster/state/links.h).
 #pragma once
 
@@ -50,7 +50,6 @@ struct Setting {
 
   Part part;
   Form form;
-  std::uint32_t level = 0;  // the functional level that it needs, if that is above 11
   std::string_view name;    // as the Hyper-V module spells the property
   std::string_view initial;
   std::uint64_t most = 0;
@@ -118,10 +117,6 @@ constexpr Setting choice(Part part, std::string_view name, const Choices& choice
           .initial = initial,
           .choices = &choices};
 }
-constexpr Setting since(std::uint32_t level, Setting setting) {
-  setting.level = level;
-  return setting;
-}
 
 inline constexpr Setting kSettings[] = {
     choice(Part::kVm, "AutomaticCriticalErrorAction", kErrorAction, "Pause"),
@@ -131,11 +126,11 @@ inline constexpr Setting kSettings[] = {
     number(Part::kVm, "LowMemoryMappedIoSpace", kAny32, "134217728"),
     text(Part::kVm, "SmartPagingFilePath"),
     text(Part::kVm, "SnapshotFileLocation"),
-    since(12, flag(Part::kVm, "BatteryPassthroughEnabled", true)),
-    since(12, choice(Part::kVm, "EnhancedSessionTransportType", kTransport, "VMBus")),
-    since(12, choice(Part::kVm, "ReplicationState", kReplicationState, "Disabled")),
+    flag(Part::kVm, "BatteryPassthroughEnabled", true),
+    choice(Part::kVm, "EnhancedSessionTransportType", kTransport, "VMBus"),
+    choice(Part::kVm, "ReplicationState", kReplicationState, "Disabled"),
     // The Unix time at which resource metering began, or 0 while it is disabled.
-    since(12, number(Part::kVm, "MeteredSince", kAny64)),
+    number(Part::kVm, "MeteredSince", kAny64),
 
     flag(Part::kProcessor, "CompatibilityForOlderOperatingSystemsEnabled"),
     flag(Part::kProcessor, "EnableHostResourceProtection"),
@@ -149,29 +144,29 @@ inline constexpr Setting kSettings[] = {
     choice(Part::kFirmware, "PauseAfterBootFailure", kOnOff, "Off"),
     choice(Part::kFirmware, "PreferredNetworkBootProtocol", kProtocol, "IPv4"),
 
-    since(12, flag(Part::kBios, "NumLockEnabled")),
-    since(12, text(Part::kBios, "StartupOrder", "CD,IDE,LegacyNetworkAdapter,Floppy")),
+    flag(Part::kBios, "NumLockEnabled"),
+    text(Part::kBios, "StartupOrder", "CD,IDE,LegacyNetworkAdapter,Floppy"),
 
-    since(12, choice(Part::kVideo, "ResolutionType", kResolution, "Default")),
-    since(12, number(Part::kVideo, "HorizontalResolution", 0xFFFF, "1920")),
-    since(12, number(Part::kVideo, "VerticalResolution", 0xFFFF, "1200")),
+    choice(Part::kVideo, "ResolutionType", kResolution, "Default"),
+    number(Part::kVideo, "HorizontalResolution", 0xFFFF, "1920"),
+    number(Part::kVideo, "VerticalResolution", 0xFFFF, "1200"),
 
-    since(12, text(Part::kPorts, "ComPath1")),
-    since(12, text(Part::kPorts, "ComPath2")),
-    since(12, choice(Part::kPorts, "ComDebuggerMode1", kOnOff, "On")),
-    since(12, choice(Part::kPorts, "ComDebuggerMode2", kOnOff, "On")),
-    since(12, number(Part::kPorts, "ScsiControllers", 4, "1")),
+    text(Part::kPorts, "ComPath1"),
+    text(Part::kPorts, "ComPath2"),
+    choice(Part::kPorts, "ComDebuggerMode1", kOnOff, "On"),
+    choice(Part::kPorts, "ComDebuggerMode2", kOnOff, "On"),
+    number(Part::kPorts, "ScsiControllers", 4, "1"),
 
-    since(12, text(Part::kReplication, "ReplicaServerName")),
-    since(12, number(Part::kReplication, "ReplicaServerPort", 0xFFFF, "80")),
-    since(12, choice(Part::kReplication, "AuthenticationType", kReplicationLogin, "Kerberos")),
-    since(12, text(Part::kReplication, "CertificateThumbprint")),
-    since(12, flag(Part::kReplication, "CompressionEnabled", true)),
-    since(12, flag(Part::kReplication, "AutoResynchronizeEnabled", true)),
-    since(12, number(Part::kReplication, "RecoveryHistory", 24)),
-    since(12, number(Part::kReplication, "ReplicationFrequencySec", 900, "300")),
+    text(Part::kReplication, "ReplicaServerName"),
+    number(Part::kReplication, "ReplicaServerPort", 0xFFFF, "80"),
+    choice(Part::kReplication, "AuthenticationType", kReplicationLogin, "Kerberos"),
+    text(Part::kReplication, "CertificateThumbprint"),
+    flag(Part::kReplication, "CompressionEnabled", true),
+    flag(Part::kReplication, "AutoResynchronizeEnabled", true),
+    number(Part::kReplication, "RecoveryHistory", 24),
+    number(Part::kReplication, "ReplicationFrequencySec", 900, "300"),
     // The Unix time at which a cmdlet last changed the ReplicationState.
-    since(12, number(Part::kReplication, "StateSince", kAny64)),
+    number(Part::kReplication, "StateSince", kAny64),
 
     flag(Part::kSecurity, "EncryptStateAndVmMigrationTraffic"),
     flag(Part::kSecurity, "HasKeyProtector"),
@@ -218,17 +213,17 @@ inline constexpr Setting kSettings[] = {
     number(Part::kDisk, "PhysicalSectorSize", 4096, "4096"),
 
     // The data that the own disk of a VM held when it became a created disk.
-    since(12, number(Part::kContent, "WrittenBytes", kAny64)),
+    number(Part::kContent, "WrittenBytes", kAny64),
     // The node that has mounted the disk, and the entries of the property DiskLayout.
-    since(12, text(Part::kContent, "MountedOn")),
-    since(12, text(Part::kContent, "PartitionStyle", "RAW")),
-    since(12, text(Part::kContent, "Partitions")),
-    since(12, text(Part::kContent, "FileSystem")),
-    since(12, text(Part::kContent, "Label")),
-    since(12, text(Part::kContent, "DriveLetter")),
-    since(12, text(Part::kContent, "AllocationUnitSize")),
-    since(12, text(Part::kContent, "IsOffline")),
-    since(12, text(Part::kContent, "IsReadOnly")),
+    text(Part::kContent, "MountedOn"),
+    text(Part::kContent, "PartitionStyle", "RAW"),
+    text(Part::kContent, "Partitions"),
+    text(Part::kContent, "FileSystem"),
+    text(Part::kContent, "Label"),
+    text(Part::kContent, "DriveLetter"),
+    text(Part::kContent, "AllocationUnitSize"),
+    text(Part::kContent, "IsOffline"),
+    text(Part::kContent, "IsReadOnly"),
 };
 
 // Returns the text to store for `holder`, which is kVm, kAdapter, kDrive or kDisk. `changes` has
@@ -241,7 +236,5 @@ std::optional<Error> check_expected(Part holder, std::string_view stored,
 std::string_view value_in(std::string_view stored, const Setting& setting);
 // `name` must be that of a setting.
 std::string_view value_in(std::string_view stored, std::string_view name);
-// Returns the error of an older program if `changes` names a setting that `level` does not have.
-std::optional<Error> too_new(std::string_view changes, std::uint32_t level);
 
 }  // namespace failsim::passive

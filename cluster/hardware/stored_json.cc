@@ -454,12 +454,4 @@ std::string disks_json(const std::vector<pb::Disk>& disks) {
   return text_of(object);
 }
 
-bool has_settings_key(std::string_view text) {
-  boost::system::error_code failure;
-  // Serializing the JSON again removes white space and the escapes of letters.
-  const std::string plain = boost::json::serialize(boost::json::parse(text, failure));
-  return plain.find("{\"Settings\":") != std::string::npos ||
-         plain.find(",\"Settings\":") != std::string::npos;
-}
-
 }  // namespace failsim

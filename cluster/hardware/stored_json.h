@@ -1,12 +1,11 @@
 // Converts hardware to and from the JSON of the properties Hardware, Checkpoints and
 // VirtualHardDisks.
 //
-// Below functional level 10, the PowerShell modules kept the hardware in these properties. Now they
-// are views of the rows, so that older modules, stores and export files keep working. The JSON has
-// only what differs from the default, and an empty text stands for the default itself.
+// These properties are views of the rows. The JSON has only what differs from the default, and an
+// empty text stands for the default itself.
 //
-// Apply calls the readers, so what they accept is part of apply version 10. They take no fractions,
-// and therefore do not depend on how a library rounds.
+// Apply calls the readers. They take no fractions, and therefore do not depend on how a library
+// rounds.
 #pragma once
 
 #include <optional>
@@ -23,7 +22,7 @@ inline constexpr std::string_view kHardwareJson = "Hardware";
 inline constexpr std::string_view kCheckpointsJson = "Checkpoints";
 inline constexpr std::string_view kDisksJson = "VirtualHardDisks";
 
-// The JSON names a VM's own disk by the path that older modules show for it.
+// The JSON names a VM's own disk by this path.
 std::string own_disk_alias(const std::string& vm);
 
 // These replace their part of `hardware`, whose `vm` must be set. After an error, which has the
@@ -35,8 +34,5 @@ Result<std::vector<pb::Disk>> read_disks_json(std::string_view text);
 std::string hardware_json(const pb::Hardware& hardware);
 std::string checkpoints_json(const pb::Hardware& hardware);
 std::string disks_json(const std::vector<pb::Disk>& disks);
-
-// Returns true if an object in the JSON has passive settings.
-bool has_settings_key(std::string_view text);
 
 }  // namespace failsim

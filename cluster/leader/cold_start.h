@@ -2,8 +2,7 @@
 //
 // A leader sees a cold start if it hears none of the processes that the state knew at its election.
 // The first entry that lets a node join also records the cold start for every later leader. Until
-// that entry is applied, and below functional level 8, the first leader passes the cold start to
-// the planner directly.
+// that entry is applied, the first leader passes the cold start to the planner directly.
 #pragma once
 
 #include <cstdint>

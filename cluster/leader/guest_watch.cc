@@ -69,7 +69,6 @@ pb::Command step_failed(const pb::Vm& vm, const pb::PeerMessage::Report::Guest& 
 pb::Command restart(const pb::Vm& vm, const pb::Node& target, const Why& reason) {
   pb::Command command;
   pb::Command::Failover& failover = *command.mutable_failover();
-  failover.set_reason(stored_text(reason));
   *command.mutable_reason() = reason;
   pb::Command::Failover::Assignment& assignment = *failover.add_assignments();
   assignment.set_vm(vm.name());

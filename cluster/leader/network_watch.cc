@@ -64,9 +64,7 @@ void NetworkWatch::note_networks(Decision& decision) {
   pb::Command command;
   bool is_news = false;
   for (NetworkId id = 1; id <= view.state.layout().networks; ++id) {
-    const auto lost = [&](NodeId node) {
-      return is_watched(view.state, id) ? view.detector.lost_routes(node, id, view.now) : 0;
-    };
+    const auto lost = [&](NodeId node) { return view.detector.lost_routes(node, id, view.now); };
     const pb::Network seen = BrokenLinks(up, lost).interfaces();
     const pb::Network& agreed = agreed_network(view.state, id);
     if (seen.failed() != agreed.failed() || seen.unreachable() != agreed.unreachable())
@@ -103,7 +101,6 @@ void NetworkWatch::prune(Decision& decision, const BrokenLinks& rifts, Duration 
     down.set_incarnation(node->incarnation());
     *command.mutable_reason() = why_at(
         Why::CUT_OFF, view.state.names().node(static_cast<NodeId>(std::countr_zero(apart)) + 1));
-    down.set_reason(stored_text(command.reason()));
     decision.propose("node/" + node->name(), std::move(command));
   }
 }

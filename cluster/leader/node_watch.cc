@@ -6,7 +6,6 @@
 #include "cluster/event/reasons.h"
 #include "cluster/leader/network_watch.h"
 #include "cluster/raft/voters.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
 
@@ -46,7 +45,6 @@ void NodeWatch::decide(Decision& decision) {
   note_regroup(decision);
   for (const auto& [id, node] : decision.state().nodes()) decide(decision, *node);
   decide_seats(decision);
-  decide_level(decision);
   decide_witness(decision);
 }
 
@@ -56,7 +54,6 @@ void NodeWatch::decide_witness(Decision& decision) {
   const pb::Cluster& cluster = view.state.cluster();
   const NodeId witness = cluster.seated_witness();
   if (witness == kNoNode || witness != cluster.witness()) return;
-  if (version_in_force(view.state) < ApplyVersion::kHardware) return;
   const pb::Resource& resource = cluster.witness_resource();
   if (resource.again_at_ns() > decision.policy_now()) {
     decision.look_again_at_policy_time(resource.again_at_ns());
@@ -73,21 +70,6 @@ void NodeWatch::decide_witness(Decision& decision) {
   command.mutable_witness_seen()->set_witness(witness);
   command.mutable_witness_seen()->set_is_missing(is_missing);
   decision.propose("witness", std::move(command));
-}
-
-void NodeWatch::decide_level(Decision& decision) {
-  const LeaderView& view = decision.view();
-  std::uint32_t level = kProgramLevel;
-  const auto ask = [&](NodeId member) {
-    if (member != view.self) level = std::min(level, view.detector.program_level(member));
-  };
-  for (const auto& [id, node] : view.state.nodes()) ask(id);
-  if (view.state.cluster().seated_witness() == kDiskWitness)
-    ask(kDiskWitness);  // it applies entries
-  if (level <= functional_level(view.state)) return;
-  pb::Command command;
-  command.mutable_raise_level()->set_to(level);
-  decision.propose("level", std::move(command));
 }
 
 void NodeWatch::decide_seats(Decision& decision) {
@@ -195,7 +177,6 @@ void NodeWatch::decide(Decision& decision, const pb::Node& node) {
     down.set_fenced(proven_dead);
     if (proven_dead) down.set_computer_fate(fate_of(view, node));
     down.set_left(has_left(node));
-    down.set_reason(stored_text(*reason));
     *command.mutable_reason() = *reason;
     return decision.propose(key, std::move(command));
   }

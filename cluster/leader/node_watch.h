@@ -46,7 +46,7 @@ class NodeWatch {
 
   // At every look: since when this leader holds its lease without a break.
   void note_lease(const LeaderView& view);
-  // Proposes what has become of each node and of its vote, and the functional level.
+  // Proposes what has become of each node and of its vote.
   void decide(Decision& decision);
 
  private:
@@ -62,7 +62,6 @@ class NodeWatch {
   static bool calls_silent(const Decision& decision, NodeId member, NodeId node);
   bool is_silent(const Decision& decision, NodeId node) const;
   static void decide_seats(Decision& decision);
-  static void decide_level(Decision& decision);
   static void decide_witness(Decision& decision);
   std::optional<pb::Reason> why_down(const Decision& decision, const pb::Node& node) const;
   bool is_back(const Decision& decision, const pb::Node& node) const;

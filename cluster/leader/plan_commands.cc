@@ -22,7 +22,6 @@ Message& about(Message* message, const pb::Vm& group) {
 void add_assignment(const ClusterState& state, const Action& action, const Why& reason,
                     pb::Command& command) {
   const pb::Vm& group = *action.group;
-  command.mutable_failover()->set_reason(stored_text(reason));
   *command.mutable_reason() = reason;
   auto& assignment = about(command.mutable_failover()->add_assignments(), group);
   assignment.set_to(action.target);
@@ -96,7 +95,6 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
       }
       command.mutable_group_stays()->set_group(group.name());
       *command.mutable_group_stays()->mutable_epoch() = group.epoch();
-      command.mutable_group_stays()->set_reason(action.reason);
       *command.mutable_reason() = action.why;
       break;
     case kStart:
@@ -112,7 +110,6 @@ void propose_action(const Action& action, Batches& batches, Decision& decision) 
     case kMove:
       *command.mutable_move()->mutable_epoch() = group.epoch();
       *command.mutable_move()->mutable_migrate() = request_of(action);
-      command.mutable_move()->set_reason(action.reason);
       *command.mutable_reason() = action.why;
       command.mutable_move()->set_trigger(action.trigger);
       break;

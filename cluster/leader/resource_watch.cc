@@ -18,7 +18,6 @@ void propose_transition(Decision& decision, const pb::Resource& resource, pb::Re
   step.set_resource(resource.name());
   step.set_turn(resource.turn());
   step.set_to(to);
-  step.set_reason(stored_text(reason));
   *command.mutable_reason() = reason;
   decision.propose("resource/" + resource.name(), std::move(command));
 }

@@ -103,7 +103,7 @@ void Scheduler::plan(Decision& decision, const MigrationConductor& migrations,
   const auto is_released = [&](const pb::Vm& group) {
     Time at = 0;
     if (!is_guest_dead(view.state, group) && !view.mistakes.has(Mistake::kSkipLeaseWait)) {
-      const LeaseKind kind = lease_kind_of(view.state, group);
+      const LeaseKind kind = lease_kind_of(group);
       if (!common_plans.contains(kind)) common_plans[kind] = common_plan_at(decision, kind);
       at = view.leases.ends(group.owner(), kind);
       if (at <= view.now) at = common_plans[kind];

@@ -6,7 +6,6 @@
 #include "cluster/leader/migration_conductor.h"
 #include "cluster/migration/migration_state.h"
 #include "cluster/planner/placement.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/vm_row.h"
@@ -15,18 +14,6 @@
 
 namespace failsim {
 namespace {
-
-// Nodes of older releases ignore a request for a probe.
-bool can_probe(const LeaderView& view, NodeId node) {
-  constexpr auto kFirstLevel = static_cast<std::uint32_t>(ApplyVersion::kWitnesses) + 1;
-  return node == view.self || functional_level(view.state) >= kFirstLevel ||
-         view.detector.program_level(node) >= kFirstLevel;
-}
-
-// Older apply versions can neither refuse a stopped VM nor abort after the change of the owner.
-bool can_act_on_late_probes(const ClusterState& state) {
-  return version_in_force(state) >= ApplyVersion::kWitnesses;
-}
 
 bool begins_phase(const pb::Command* command) {
   return command != nullptr &&
@@ -103,10 +90,7 @@ TargetStorage::Move& TargetStorage::check(Decision& decision, const pb::Vm& vm, 
 
 bool TargetStorage::decide_live(Decision& decision, const pb::Vm& vm, const pb::Task& task) {
   const pb::MigrationJob& job = task.job();
-  if (!lives(decision.state(), job.target(), job.target_incarnation()) ||
-      !can_probe(decision.view(), job.target())) {
-    return false;
-  }
+  if (!lives(decision.state(), job.target(), job.target_incarnation())) return false;
   const bool is_in_setup = job.phase() == static_cast<std::uint32_t>(MigrationState::kSetup);
   if (!is_in_setup && job.phase() != static_cast<std::uint32_t>(MigrationState::kDataTransfer)) {
     decide_switchover(decision, vm, task);
@@ -127,7 +111,6 @@ void TargetStorage::decide_switchover(Decision& decision, const pb::Vm& vm, cons
   const std::string key = migration_key(vm.name());
   const pb::Command* proposed = decision.proposal(key);
   const bool has_arrived = vm.owner() == job.target();
-  if (has_arrived && !can_act_on_late_probes(decision.state())) return;
 
   // Without post-copy, the guest has only just registered at the volume, which is proof enough.
   const bool finishes = job.post_copy() && proposed != nullptr && proposed->has_finish_migration();
@@ -175,10 +158,7 @@ bool TargetStorage::decide_stopped(Decision& decision, const pb::Vm& vm) {
   // The last step of the operation that stops the VM changes its owner.
   const bool hands_over = proposed != nullptr && proposed->has_vm_step() &&
                           vm.operation().step() + 2 == plan_under_way(vm).steps.size();
-  if (!hands_over || state.node(vm.moves_to())->state() != pb::NODE_UP ||
-      !can_act_on_late_probes(state)) {
-    return false;
-  }
+  if (!hands_over || state.node(vm.moves_to())->state() != pb::NODE_UP) return false;
   const StorageCheck& target =
       check(decision, vm, vm.operation().task(), Stage::kStopped, vm.moves_to()).target;
   if (target.failing_for() >= kTargetStorageLimit) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 
 namespace failsim {
@@ -37,11 +36,8 @@ pb::PeerMessage::Heartbeat Bulletins::beat(Time now) const {
   beat.set_view(parts_.detector.view(now));
   const Layout& layout = parts_.replica.state().layout();
   for (NetworkId network = 1; layout.networks > 1 && network <= layout.networks; ++network) {
-    beat.add_lost_routes(is_watched(parts_.replica.state(), network)
-                             ? parts_.detector.lost_routes(parts_.peers.self(), network, now)
-                             : 0);
+    beat.add_lost_routes(parts_.detector.lost_routes(parts_.peers.self(), network, now));
   }
-  beat.set_program_level(kProgramLevel);
   beat.set_boot_incarnation(parts_.boot_incarnation);
   beat.set_unrecorded_ns(parts_.pauses.oldest_unrecorded(parts_.replica.state()));
   beat.set_store_id(parts_.log.store_id());
@@ -76,8 +72,9 @@ std::vector<pb::PeerMessage> Bulletins::beats(Time now) {
       continue;
     }
     for (NetworkId network = 1; network <= layout.networks; ++network) {
+      // A probe stands in for the link state that an adapter reports.
       said.set_is_probe(!layout.carries_heartbeats(network));
-      if (said.is_probe() && (is_witness(peer) || !is_watched(parts_.replica.state(), network))) continue;
+      if (said.is_probe() && is_witness(peer)) continue;
       if (layout.networks > 1) said.set_network(network);
       parts_.peers.address(beats.emplace_back(), peer);
       *beats.back().mutable_heartbeat() = said;

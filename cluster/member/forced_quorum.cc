@@ -65,8 +65,6 @@ DurableBatch force_quorum(const MemberConfig& config, Recovered& recovered,
   pb::Command command;
   command.set_wall_time_ns(wall_time_ns);
   command.set_proposer(config.self);
-  command.set_rules(
-      static_cast<std::uint32_t>(ApplyVersion::kMembership));  // which every member knows
   command.mutable_force_quorum()->set_recovery_epoch(recovery_epoch);
 
   const Term term = first_term_of(recovery_epoch);

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "cluster/planner/requests.h"
-#include "cluster/state/functional_level.h"
 
 namespace failsim {
 namespace {
@@ -223,7 +222,6 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
   command.set_cluster_time_ns(replica_.cluster_time(now));
   command.set_wall_time_ns(config_.wall_time_origin_ns + now);
   command.set_proposer(config_.self);
-  command.set_rules(static_cast<std::uint32_t>(version_in_force(replica_.state())));
   if (command.has_request()) planner::choose_place(replica_.state(), *command.mutable_request());
   if (command.request().has_reset())
     *command.mutable_request()->mutable_reset()->mutable_bootstrap() = config_.bootstrap;

@@ -8,7 +8,6 @@
 
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/migration_costs.h"
 #include "cluster/state/unclustered.h"
@@ -231,13 +230,13 @@ void LocalWork::order_guest(const ClusterState& state, const std::string& name, 
     order.epoch = epoch_of(vm->epoch());
     order.boot_id = vm->boot_id();
     order.want = is_held_still(state, *vm) ? pb::GUEST_FROZEN : vm->want();
-    if (order.want != vm->want() && version_in_force(state) >= ApplyVersion::kWitnesses)
+    if (order.want != vm->want())
       order.held_for = vm->is_hung() ? pb::Outage::GUEST_FAILURE : pb::Outage::STORAGE;
     order.origin = vm->origin();
     order.image_job = vm->image_job();
     order.image_attempt = vm->image_attempt();
     order.config = vm->config();
-    order.is_unleased = is_unleased(state, *vm);
+    order.is_unleased = is_unleased(*vm);
     order.lease_change = vm->lease_change().task();
     order.lacks_storage = lacks_storage(state, *vm);
     if (order.want == pb::GUEST_SAVED || order.origin == pb::ORIGIN_SAVED_STATE) {

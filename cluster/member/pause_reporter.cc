@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cluster/state/functional_level.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/storage_silence.h"
 
@@ -24,7 +23,7 @@ bool offer_pauses(const ClusterState& state, const pb::Vm& vm, pb::GuestPauses& 
     for (const pb::Outage& outage : vm.outages())
       measured.set_complete_until_ns(std::max(measured.complete_until_ns(), outage.end_ns()));
   }
-  if (version_in_force(state) >= ApplyVersion::kOutages && with_pauses(state, measured)) {
+  if (with_pauses(state, measured)) {
     *report.add_pauses() = measured;
     return true;
   }

@@ -8,7 +8,6 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/member/log_config.h"
 #include "cluster/member/state_snapshot.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/votes.h"
 
 namespace failsim {
@@ -160,10 +159,7 @@ void Member::Service::watch_quorum() {
   const bool has_votes =
       (now_ >= counts_votes_until_ && has_quorum(now_)) || quorum(now_).has_votes();
   quorum_gaps_.observe(has_votes, wall_time());
-  if (!quorum_gaps_.has_news() || !leadership_.holds() ||
-      version_in_force(state()) < ApplyVersion::kWitnesses) {
-    return;
-  }
+  if (!quorum_gaps_.has_news() || !leadership_.holds()) return;
   if (const auto loss = quorum_gaps_.take_loss(state(), wall_time())) {
     pb::Command command;
     *command.mutable_quorum_gap() = *loss;
@@ -190,7 +186,6 @@ void Member::Service::fail(std::string kind, std::string text) {
 void Member::Service::take(const GuestReport& event) {
   GuestReport report = event;
   report.error = state().names().in_message(report.error);
-  if (version_in_force(state()) < ApplyVersion::kWitnesses) report.history.clear();
   local_.take(report, wall_time() + state().cluster().passed_ns());
   if (serves()) pauses_.take_history(report, now_);
   if (report.epoch.recovery < peers_.recovery_epoch()) local_.end_if_inherited(report, *out_);
@@ -216,11 +211,9 @@ void Member::Service::take(const StorageSilence& event) {
   local_.take(event, state(), *out_);
 }
 
-// Older releases cannot record a wait.
 void Member::Service::hand_over_pause_rules() {
   PauseRules rules{config_.wall_time_origin_ns + state().cluster().passed_ns()};
-  if (serves() && version_in_force(state()) >= ApplyVersion::kWitnesses)
-    rules.wait_threshold = state().cluster_dword("GuestWaitThreshold") * kMillisecond;
+  if (serves()) rules.wait_threshold = state().cluster_dword("GuestWaitThreshold") * kMillisecond;
   if (std::exchange(pause_rules_, rules) != rules) out_->pause_rules = rules;
 }
 
@@ -320,7 +313,6 @@ void Member::Service::receive_heartbeat(const pb::PeerMessage& message) {
     pb::PeerMessage echo = peers_.envelope(message.from());
     echo.mutable_heartbeat()->set_sequence(message.heartbeat().sequence());
     echo.mutable_heartbeat()->set_network(message.heartbeat().network());
-    echo.mutable_heartbeat()->set_program_level(kProgramLevel);
     return send(std::move(echo));
   }
   // A store formatted anew knows nothing of the cluster: its node must not be taken for Up.
@@ -460,7 +452,6 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   if (failed_) return;
   const auto& [command, applied, hosts] = replica_.apply(entry, now_);
   if (command == nullptr) return;
-  check_level();
   out_->new_events.insert(out_->new_events.end(), applied.events.begin(), applied.events.end());
   if (command->has_request()) {
     const pb::Request& request = command->request();
@@ -480,7 +471,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
   leadership_.applied(now_, *command, applied, entry->index());
   if (applied.cluster_properties) local_.properties_changed(state(), *out_);
-  if (command->has_request() || command->has_raise_level()) hand_over_pause_rules();
+  if (command->has_request()) hand_over_pause_rules();
   last_seen_.entry_applied(command->wall_time_ns());
   if (serves()) {
     for (const std::string& vm : applied.ended_outages) {
@@ -499,7 +490,6 @@ void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
   replica_.install(snapshot, now_, log_.durable);
   detector_.times_changed(detection_times, now_);
   leadership_.snapshot_installed();
-  check_level();
   // Its guests, its clients and all it knows of the others rest on what is gone now.
   if (has_void_state_) {
     ending_ = Ending::kRejoins;
@@ -514,15 +504,6 @@ void Member::Service::install(const raft::InstalledSnapshot& snapshot) {
     for (const auto& [name, vm] : state().vms()) pauses_.outages_changed(*vm, now_);
   }
   out_->trace.push_back({"snapshot-installed", std::to_string(replica_.applied())});
-}
-
-// What follows in the log this program would not apply as the others do.
-void Member::Service::check_level() {
-  if (functional_level(state()) <= kProgramLevel) return;
-  fail("program-too-old", "the cluster has functional level " +
-                              std::to_string(functional_level(state())) +
-                              ", but this program supports only " + std::to_string(kProgramLevel) +
-                              ": start the node with a newer failsim");
 }
 
 void Member::Service::notice_leader() {

@@ -109,7 +109,6 @@ class Member::Service {
   void apply_committed();
   void apply_entry(const EntryPtr& entry);
   void install(const raft::InstalledSnapshot& snapshot);
-  void check_level();
   void notice_leader();
   void lease_changed(Time before);
   void give_lease_up();

@@ -33,7 +33,6 @@ class StateAudit {
   const Index every_;
   Index hashed_at_ = 0;
   std::uint64_t hash_ = 0;
-  bool is_comparable_ = false;
   Index proposed_at_;
 };
 

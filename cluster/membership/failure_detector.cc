@@ -36,8 +36,7 @@ bool FailureDetector::heard(NodeId node, Incarnation incarnation,
   const bool by_sequence = is_witness(node) || incarnation == peer.incarnation;
   const bool newer = by_sequence ? beat.sequence() > peer.sequence : incarnation > peer.incarnation;
   if (!newer) return false;
-  peer = {now, incarnation, beat.sequence(), beat.view(), beat.program_level(), true,
-          beat.boot_incarnation()};
+  peer = {now, incarnation, beat.sequence(), beat.view(), true, beat.boot_incarnation()};
   for (int i = 0; i < beat.lost_routes_size() && i < int{kLastNetwork}; ++i) {
     routes_[node][static_cast<std::size_t>(i)].lost = beat.lost_routes(i);
   }
@@ -94,11 +93,6 @@ Incarnation FailureDetector::incarnation(NodeId node) const {
 Incarnation FailureDetector::boot_incarnation(NodeId node) const {
   const Peer* peer = find(node);
   return peer == nullptr ? 0 : peer->boot_incarnation;
-}
-
-std::uint32_t FailureDetector::program_level(NodeId node) const {
-  const Peer* peer = find(node);
-  return peer == nullptr ? 0 : peer->program_level;
 }
 
 NodeSet FailureDetector::unheard_by(NodeId member, Time now) const {

@@ -50,7 +50,6 @@ class FailureDetector {
   // What the newest beat named; 0 if none came.
   Incarnation incarnation(NodeId node) const;
   Incarnation boot_incarnation(NodeId node) const;
-  std::uint32_t program_level(NodeId node) const;
 
   // Of `member`, which is this one or is heard by it: whom it does not hear at all, and whom it
   // hears, but not on this network. Nobody knows that of a ring.
@@ -69,7 +68,6 @@ class FailureDetector {
     Incarnation incarnation = 0;
     std::uint64_t sequence = 0;
     NodeSet view = ~NodeSet{0};  // nobody is silent until it says so
-    std::uint32_t program_level = 0;
     bool is_known = false;  // never of this member itself
     Incarnation boot_incarnation = 0;
   };

@@ -16,7 +16,7 @@ Duration providers_ready_at(const ClusterState& state, const pb::Vm& group, Dura
   const Duration online_at = starts_after_providers(state, group.name());
   if (online_at == 0) return 0;
   since = std::max<Duration>(since, group.waits_since_ns());
-  // Below functional level 8 nothing records the start of the wait.
+  // A wait whose start is not recorded begins now.
   if (since == 0) since = state.policy_time();
   const Duration timeout = Duration{state.cluster_dword("GroupDependencyTimeout")} * kSecond;
   return std::min(online_at, add(since, timeout));

@@ -10,7 +10,6 @@
 #include "cluster/planner/scores.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/attempts.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/homes.h"
 #include "cluster/state/vm_row.h"
 
@@ -164,7 +163,7 @@ void Placement::add_site_rules(Demand& demand) const {
 }
 
 Demand Placement::demand(const pb::Vm& group, pb::Trigger trigger, Way way) const {
-  Demand demand(state_, &group, trigger, way, version_in_force(state_));
+  Demand demand(state_, &group, trigger, way);
   demand.now = now_;
   demand.leaves_owner = kMoves.has(trigger);
   demand.homes = homes_to_return_to(state_, group, wall_time_);

@@ -5,7 +5,6 @@
 
 #include "cluster/planner/explainer.h"
 #include "cluster/planner/planner.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/vm_transition.h"
 
@@ -23,10 +22,6 @@ bool Planner::is_pending(const pb::Vm& group) const {
 bool Planner::is_busy(const pb::Vm& group) const {
   return group.has_operation() || group.has_storage_move() || group.moves_to() != kNoNode ||
          state_.open_migration(group) != nullptr;
-}
-
-bool Planner::has_level_8() const {
-  return version_in_force(state_) >= ApplyVersion::kPlanner;
 }
 
 void Planner::wait(Wait wait) {

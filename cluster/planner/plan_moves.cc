@@ -7,7 +7,6 @@
 #include "cluster/planner/order.h"
 #include "cluster/planner/planner.h"
 #include "cluster/state/balancing.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/homes.h"
 #include "cluster/state/links.h"
@@ -34,18 +33,6 @@ std::string summary_of_stuck(const std::vector<std::string>& sentences) {
   for (std::size_t i = 0; i < shown; ++i) text += (text.empty() ? "" : " ") + sentences[i];
   if (shown == sentences.size()) return text;
   return text + " " + std::to_string(sentences.size() - shown) + " more roles cannot leave either.";
-}
-
-// Below functional level 8, failed attempts are not recorded. The planner then gives up after one
-// failed migration instead of repeating it without end.
-std::optional<Obstacle> unrecorded_failure(const ClusterState& state, const pb::Vm& vm) {
-  const pb::Task* last = state.last_migration(vm.name());
-  const bool has_failed = last != nullptr && last->complete() && last->result() != 0 &&
-                          last->id() > state.node(vm.owner())->drain().task() &&
-                          same_epoch(last->job().epoch(), vm.epoch());
-  if (!has_failed) return std::nullopt;
-  return Obstacle{"attempts", "its last migration failed",
-                  Error{Code::kOperationAborted, last->error_message(), ""}};
 }
 
 }  // namespace
@@ -120,9 +107,6 @@ Demand Planner::move_demand(const pb::Vm& group, pb::Trigger trigger, pb::MoveTy
 std::optional<Obstacle> Planner::try_move(const Demand& demand, pb::MoveType type,
                                           const std::function<Why(NodeId)>& reason) {
   const pb::Vm& group = *demand.group;
-  if (!has_level_8() && demand.way == Way::kLiveMigration) {
-    if (auto failure = unrecorded_failure(state_, group)) return failure;
-  }
   const std::optional<NodeId> target = placement().best(demand);
   if (!target) return placement().obstacle(demand);
   Action action{Action::Kind::kMove,
@@ -219,7 +203,7 @@ void Planner::drain(const pb::Vm& group) {
     departures.will_retry = true;
   } else if (node.drain().force() && !group.only_group() && is_forced_off(group, sentence)) {
     return;
-  } else if ((node.drain().force() || node.drain().stops()) && has_level_8()) {
+  } else if (node.drain().force() || node.drain().stops()) {
     ++departures.moving;
     return act({Action::Kind::kStop, &group, pb::TRIGGER_DRAIN, kNoNode, sentence});
   } else {
@@ -250,12 +234,8 @@ void Planner::report_drain(const pb::Node& node) {
       if (visited_.contains(group) || (holds_memory(*group) && !has_slot(node.id()))) continue;
       if (!needs_start_or_stop(state_, *group)) {
         move(*group, true);
-      } else if (!keeps_node_in_use(state_, *group, version_in_force(state_))) {
-        continue;
-      } else if (has_level_8()) {
+      } else if (keeps_node_in_use(state_, *group)) {
         ++departures.moving;  // It is going offline.
-      } else {
-        departures.stuck.push_back("No other node can take " + called(*group) + ".");
       }
     }
   }

@@ -5,7 +5,6 @@
 #include "cluster/event/reasons.h"
 #include "cluster/planner/order.h"
 #include "cluster/planner/planner.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/resource_transition.h"
@@ -101,7 +100,7 @@ void Planner::start_or_stop(const pb::Vm& group) {
   demand.leaves_owner = has_owner && group.gives_up();
   const std::optional<NodeId> target = placement().best(demand);
   if (!target) return find_no_node(demand);
-  if (trigger == pb::TRIGGER_COLD_START && starts_vm && !belongs_to_computer(state_, group)) {
+  if (trigger == pb::TRIGGER_COLD_START && starts_vm && !group.is_unclustered()) {
     if (priority_of(state_, group) < starting_priority(*target)) {
       placement().assign(demand, *target);
       wait({&group, trigger, "Priority", "VMs of a higher priority start first on its node"});
@@ -141,7 +140,7 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
                  : waits(retry_at, "RestartThreshold", "it has failed and waits for its retry")) {
     return true;
   }
-  if (belongs_to_computer(state_, group)) {
+  if (group.is_unclustered()) {
     return starts_vm && !is_started_by_operator(group) && group.job() == 0 &&
            waits(group.starts_at_ns(), "AutomaticStartDelay", "its start delay has not passed");
   }
@@ -165,9 +164,9 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
 
 void Planner::mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger) {
   const bool is_shown_online = holds_memory(group) && can_wait_for_others(state_, group);
-  if (!is_shown_online || owner_lives(state_, group) || !has_level_8()) return;
-  const Duration at = state_.node(group.owner())->changed_ns() +
-                      (belongs_to_computer(state_, group) ? 0 : kBriefWait);
+  if (!is_shown_online || owner_lives(state_, group)) return;
+  const Duration at =
+      state_.node(group.owner())->changed_ns() + (group.is_unclustered() ? 0 : kBriefWait);
   if (at <= observed_.now) return act({Kind::kMarkWaiting, &group, trigger});
   plan_.waits.back().until = std::min(plan_.waits.back().until, at);
   plan_.next_at = std::min(plan_.next_at, at);
@@ -227,10 +226,7 @@ void Planner::find_no_node(const Demand& demand) {
     obstacle = {"Priority", "it is stopped to free memory for a VM of a higher priority", {}};
   }
   wait({&group, demand.trigger, obstacle.rule, obstacle.reason});
-  // Older apply versions need proof that the owner's process is dead.
-  const bool can_mark = has_level_8() ? !observed_.mistakes.has(Mistake::kShowDeadVmOnline)
-                                      : is_guest_dead(state_, group);
-  if (!holds_memory(group) || !can_mark) return;
+  if (!holds_memory(group) || observed_.mistakes.has(Mistake::kShowDeadVmOnline)) return;
   const bool lacks_memory = obstacle.rule == filter_of(FilterId::kMemory).label;
   act({Kind::kMarkStranded, &group, demand.trigger, kNoNode, lacks_memory ? "" : obstacle.reason});
 }
@@ -256,8 +252,8 @@ void Planner::recover_guest(const pb::Vm& vm, const GuestFailure& failure) {
   visited_.insert(&vm);
   ++departures_[vm.owner()].moving;
   if (leave_owner_without_storage(vm)) return;
-  const Recovery recovery = recovery_of(state_, vm_resource(vm.name()), vm.restarts_ns(),
-                                        observed_.now, version_in_force(state_));
+  const Recovery recovery =
+      recovery_of(state_, vm_resource(vm.name()), vm.restarts_ns(), observed_.now);
   const Duration delay =
       recovery.restarts ? recovery.again_at - observed_.now : state_.detection_time();
   const Duration due = failure.is_urgent ? 0 : failure.since + delay;

@@ -43,8 +43,6 @@ class Planner {
   Placement& placement();
   bool is_pending(const pb::Vm& group) const;
   bool is_busy(const pb::Vm& group) const;
-  // Returns true if the functional level allows the commands of apply version 8.
-  bool has_level_8() const;
   void act(Action action) { plan_.actions.push_back(std::move(action)); }
   void wait(Wait wait);
   // If `until` is in the future, records that the group waits for `rule` and returns true.

@@ -16,6 +16,9 @@
 
 namespace failsim {
 
+// The value of the property ClusterFunctionalLevel, which is the same in every cluster.
+inline constexpr std::uint32_t kFunctionalLevel = 14;
+
 enum class ObjectKind : std::uint8_t {
   kVm,
   kGroup,
@@ -80,7 +83,6 @@ struct PropertySpec {
   std::string_view description;
   std::string_view source;  // the document the row is taken from, and where we depart from it
   std::string_view no_meaning = {};  // why it never does anything here; empty if it may
-  std::uint32_t level = 0;           // the ClusterFunctionalLevel that a write needs
   bool is_creation_only = false;     // it is set when the cluster is created, or never
   // These are set only for a private property of resources: the one or two types that have it, and
   // its name in WMI and in Get-ClusterParameter.

@@ -22,7 +22,7 @@ inline constexpr std::string_view kConfigurationType = "Virtual Machine Configur
 // The types that a client can add a resource of.
 inline constexpr std::string_view kAddableTypes[] = {kGenericApplication, kGenericService,
                                                      kIpAddress, kNetworkName, kPhysicalDisk};
-// These can be added from functional level 11 on, as can the types that a client has registered.
+// These can be added too, as can the types that a client has registered.
 inline constexpr std::string_view kRoleTypes[] = {
     kGenericScript,          kDistributedNetworkName, "File Server",
     "Scale Out File Server", "iSCSI Target Server",   "Distributed Transaction Coordinator"};

@@ -85,20 +85,9 @@ constexpr PropertySpec read_only(PropertySpec spec) {
   return in_force(spec);
 }
 
-constexpr PropertySpec since_level(std::uint32_t level, PropertySpec spec) {
-  spec.level = level;
-  return in_force(spec);
-}
-
-// A property that scripts write and read back, and the cluster ignores.
-constexpr PropertySpec for_scripts(PropertySpec spec, std::uint32_t level = 11) {
-  spec.level = level;
-  return spec;
-}
-
 constexpr PropertySpec creation_only(PropertySpec spec) {
   spec.is_creation_only = true;
-  return since_level(6, spec);
+  return in_force(spec);
 }
 
 // A rate of migrations, or 0 for "any".
@@ -136,12 +125,10 @@ constexpr std::string_view kClusterPage = "Cluster common properties (MsCS)";
 constexpr std::string_view kNetworkPage = "Network common properties (MsCS)";
 constexpr std::string_view kOwn = "failsim's own";
 
-// A property in which older PowerShell modules keep their data (cluster/hardware/stored_json.h).
+// A text that scripts read and write, such as the views in cluster/hardware/stored_json.h.
 constexpr PropertySpec of_cmdlets(ObjectKind kind, std::string_view name, std::int64_t maximum,
                                   std::string_view description) {
-  PropertySpec spec = text(kind, name, Format::kSz, kRW, maximum, description, kOwn);
-  spec.level = 6;
-  return spec;
+  return text(kind, name, Format::kSz, kRW, maximum, description, kOwn);
 }
 
 // Private properties of resources. They are stored for scripts that read and write them.
@@ -151,7 +138,6 @@ constexpr std::string_view kPrivatePage = "Private properties of the resource ty
 constexpr PropertySpec private_to(ResourceTypes types, PropertySpec spec) {
   spec.types = types;
   spec.private_name = spec.name;
-  spec.level = 9;
   return spec;
 }
 
@@ -170,12 +156,12 @@ constexpr PropertySpec private_number(ResourceTypes types, std::string_view name
 
 constexpr PropertySpec script_text(ObjectKind kind, std::string_view name,
                                    std::string_view description, std::string_view source) {
-  return for_scripts(text(kind, name, Format::kSz, kRW, kTextLength, description, source));
+  return text(kind, name, Format::kSz, kRW, kTextLength, description, source);
 }
 
 constexpr PropertySpec script_list(ObjectKind kind, std::string_view name,
                                    std::string_view description, std::string_view source) {
-  return for_scripts(text(kind, name, Format::kMultiSz, kRW, kJsonLength, description, source));
+  return text(kind, name, Format::kMultiSz, kRW, kJsonLength, description, source);
 }
 
 constexpr PropertySpec disk_layout(ObjectKind kind) {
@@ -188,7 +174,7 @@ constexpr PropertySpec disk_layout(ObjectKind kind) {
 
 constexpr PropertySpec script_switch(ObjectKind kind, std::string_view name, bool is_on,
                                      std::string_view description, std::string_view source) {
-  return for_scripts(number(kind, name, kRW, 0, 1, is_on ? 1 : 0, "switch", description, source));
+  return number(kind, name, kRW, 0, 1, is_on ? 1 : 0, "switch", description, source);
 }
 
 // For a private property that has the name of a common property on Windows.
@@ -197,13 +183,13 @@ constexpr PropertySpec on_windows(std::string_view private_name, PropertySpec sp
   return spec;
 }
 
-// Of the life of a VM and of volumes, which came with functional level 7.
+// A number that affects the life cycle of a VM or of a volume.
 constexpr PropertySpec of_life(ObjectKind kind, std::string_view name, std::int64_t minimum,
                                std::int64_t maximum, std::int64_t default_number,
                                std::string_view unit, std::string_view description,
                                std::string_view source = kOwn) {
-  return since_level(
-      7, number(kind, name, kRW, minimum, maximum, default_number, unit, description, source));
+  return in_force(
+      number(kind, name, kRW, minimum, maximum, default_number, unit, description, source));
 }
 
 }  // namespace failsim::property_rows

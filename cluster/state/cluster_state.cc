@@ -11,7 +11,6 @@
 #include "cluster/hardware/stored_json.h"
 #include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/property_views.h"
@@ -102,7 +101,6 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
   cluster.set_name(bootstrap.cluster_name());
   cluster.set_recovery_epoch(bootstrap.recovery_epoch());
   cluster.set_first_event(1);
-  cluster.set_functional_level(bootstrap.functional_level());
   *cluster.mutable_site_names() = bootstrap.site_names();
   *cluster.mutable_network_names() = bootstrap.network_names();
   cluster.set_first_volume(bootstrap.first_volume());
@@ -130,11 +128,9 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
     assert(value.ok());
     state.put_property(ObjectKind::kCluster, "", spec->name, value.value());
   }
-  if (version_in_force(state) >= ApplyVersion::kHardware) {
-    if (Result<std::vector<pb::Disk>> disks = created_disks(state)) {
-      state.erase_property(ObjectKind::kCluster, "", kDisksJson);
-      for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
-    }
+  if (Result<std::vector<pb::Disk>> disks = created_disks(state)) {
+    state.erase_property(ObjectKind::kCluster, "", kDisksJson);
+    for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
   }
   pb::Cluster bounded = state.cluster();
   bounded.set_lease_bound_ns(state.detection_time());

@@ -83,7 +83,7 @@ class ClusterState {
   const Table<std::string, pb::Resource>& resources() const { return resources_; }
   // Without the first one, as long as nobody has said anything of it (volumes.h).
   const Table<std::string, pb::SharedVolume>& volumes() const { return volumes_; }
-  // These two are read through hardware_of() and disks.h, which also know the defaults.
+  // These two are read through hardware_row() and disks.h, which also know the defaults.
   const Table<std::string, pb::Hardware>& hardware() const { return hardware_; }
   const Table<std::string, pb::Disk>& disks() const { return disks_; }  // by folded path
   const FileIndex& file_index() const { return file_index_; }

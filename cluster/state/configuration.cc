@@ -5,7 +5,6 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/property/resource_types.h"
-#include "cluster/state/functional_level.h"
 
 namespace failsim {
 
@@ -34,7 +33,6 @@ std::optional<std::string> switch_called(const ClusterState& state, const std::s
 
 std::vector<std::string> addable_resource_types(const ClusterState& state) {
   std::vector<std::string> types(std::begin(kAddableTypes), std::end(kAddableTypes));
-  if (version_in_force(state) < ApplyVersion::kConfiguration) return types;
   for (const std::string_view type : kRoleTypes) types.emplace_back(type);
   std::ranges::move(configuration_names(state, ObjectKind::kResourceType),
                     std::back_inserter(types));

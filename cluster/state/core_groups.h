@@ -1,5 +1,5 @@
-// The two groups that every cluster has from functional level 9 on: the Cluster Group, which
-// contains the cluster's name and IP address, and Available Storage.
+// The two groups that every cluster has: the Cluster Group, which contains the cluster's name and
+// IP address, and Available Storage.
 //
 // Requests treat them as any group without a VM. However, they are not workload: they do not count
 // in placement, drains, evictions or exports, and ClusterState::groups() leaves them out. The

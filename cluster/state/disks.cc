@@ -17,11 +17,11 @@ namespace {
 constexpr std::uint64_t kOwnDiskBytes = 127 * kGibibyte;
 
 std::optional<DiskFile> own_disk_of(const ClusterState& state, const pb::Vm& vm) {
-  const Result<RowPtr<pb::Hardware>> hardware = hardware_of(state, vm.name());
-  if (!hardware || !has_own_disk(hardware.value()->settings())) return std::nullopt;
+  const pb::Hardware& hardware = hardware_row(state, vm.name());
+  if (!has_own_disk(hardware.settings())) return std::nullopt;
   DiskFile file{
       {}, state.property(ObjectKind::kVm, vm.name(), "DiskSize").number() * kMebibyte, &vm};
-  const std::uint64_t size = hardware.value()->own_disk_bytes();
+  const std::uint64_t size = hardware.own_disk_bytes();
   file.disk.set_path(own_disk_path(vm));
   file.disk.set_size_bytes(std::max(size == 0 ? kOwnDiskBytes : size, file.file_bytes));
   return file;
@@ -97,10 +97,6 @@ std::optional<DiskFile> find_disk(const ClusterState& state, const std::string& 
     if (vm == nullptr || folded(own_disk_path(*vm)) != key) continue;
     if (std::optional<DiskFile> own = own_disk_of(state, *vm)) return own;
   }
-  if (!state.is_set(ObjectKind::kCluster, "", kDisksJson)) return std::nullopt;
-  for (DiskFile& one : all_disks(state)) {
-    if (folded(one.disk.path()) == key) return std::move(one);
-  }
   return std::nullopt;
 }
 
@@ -116,15 +112,11 @@ Error no_such_disk(const std::string& path) {
 
 std::map<std::string, std::vector<const pb::Vm*>> disk_users(const ClusterState& state) {
   std::map<std::string, std::vector<const pb::Vm*>> users;
-  const auto add = [&](const std::string& vm, const pb::Hardware& hardware) {
-    for (const pb::Drive& drive : hardware.settings().drives()) {
+  for (const auto& [vm, hardware] : state.hardware()) {
+    for (const pb::Drive& drive : hardware->settings().drives()) {
       if (!drive.is_dvd() && !drive.has_own_disk())
         users[folded(drive.path())].push_back(state.vm(vm));
     }
-  };
-  for (const auto& [vm, hardware] : state.hardware()) add(vm, *hardware);
-  for (const std::string& vm : state.objects_with(ObjectKind::kVm, kHardwareJson)) {
-    if (const auto hardware = hardware_of(state, vm)) add(vm, *hardware.value());
   }
   return users;
 }

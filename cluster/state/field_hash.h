@@ -13,9 +13,8 @@ inline constexpr std::uint64_t kHashSeed = 0xcbf29ce484222325;
 std::uint64_t hash_bytes(std::string_view bytes, std::uint64_t hash);
 std::uint64_t hash_number(std::uint64_t number, std::uint64_t hash);
 
-// Replicas must agree on the codes of errors and on the fields of events. From functional level 10
-// on, they need not agree on the sentences that explain them, so a release can improve a sentence
-// without a new apply version.
+// Replicas must agree on the codes of errors and on the fields of events. They need not agree on
+// the sentences that explain them, so a release can improve a sentence without a new format.
 enum class Wording : std::uint8_t { kHashed, kIgnored };
 
 // Every field that is set, in the order of the field numbers.

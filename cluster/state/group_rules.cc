@@ -4,7 +4,6 @@
 
 #include "cluster/base/units.h"
 #include "cluster/state/affinity.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_row.h"
@@ -125,8 +124,7 @@ Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& gro
 
 bool can_wait_for_others(const ClusterState& state, const pb::Vm& vm) {
   if (vm.job() != 0 || vm.has_storage_move()) return false;
-  return !vm.has_operation() || (version_in_force(state) >= ApplyVersion::kWitnesses &&
-                                 is_starting(vm) && vm.operation().task() == 0);
+  return !vm.has_operation() || (is_starting(vm) && vm.operation().task() == 0);
 }
 
 pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm) {

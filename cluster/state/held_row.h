@@ -20,10 +20,10 @@ RowPtr<Row> shared_row(Row row) {
 }
 
 // Over the decoded fields: equal rows have equal hashes.
-inline std::uint64_t hash_of_row(const google::protobuf::Message& row, Wording wording) {
-  return hash_fields(row, kHashSeed, wording);
+inline std::uint64_t hash_of_row(const google::protobuf::Message& row) {
+  return hash_fields(row, kHashSeed, Wording::kIgnored);
 }
-inline std::uint64_t hash_of_row(const Value& row, Wording) {
+inline std::uint64_t hash_of_row(const Value& row) {
   return hash_bytes(encode_value(row).value(), kHashSeed);
 }
 
@@ -42,15 +42,14 @@ class HeldRow {
   const Row& operator*() const { return *row_; }
   const Row* operator->() const { return row_.get(); }
 
-  std::uint64_t hash(Wording wording) const {
-    if (std::exchange(hashed_as_, wording) != wording) hash_ = hash_of_row(*row_, wording);
-    return hash_;
+  std::uint64_t hash() const {
+    if (!hash_) hash_ = hash_of_row(*row_);
+    return *hash_;
   }
 
  private:
   RowPtr<Row> row_;
-  mutable std::uint64_t hash_ = 0;
-  mutable std::optional<Wording> hashed_as_;
+  mutable std::optional<std::uint64_t> hash_;
 };
 
 }  // namespace failsim

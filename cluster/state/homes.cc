@@ -7,24 +7,18 @@
 
 namespace failsim {
 
-// Apply versions before 8 keep a single home in three fields of the row.
 Homes homes_of(const pb::Vm& group) {
-  if (group.drained_from() == kNoNode) return {group.homes().begin(), group.homes().end()};
-  pb::Vm::Home home;
-  home.set_node(group.drained_from());
-  home.set_is_due(group.goes_back());
-  home.set_by_policy(group.goes_back_by_policy());
-  return {home};
+  return {group.homes().begin(), group.homes().end()};
 }
 
 bool wants_to_return(const pb::Vm& group) {
-  return group.goes_back() || std::ranges::any_of(group.homes(), &pb::Vm::Home::is_due);
+  return std::ranges::any_of(group.homes(), &pb::Vm::Home::is_due);
 }
 
 std::vector<NodeId> homes_to_return_to(const ClusterState& state, const pb::Vm& group,
                                        std::int64_t wall_time) {
   std::vector<NodeId> nodes;
-  for (const pb::Vm::Home& home : homes_of(group)) {
+  for (const pb::Vm::Home& home : group.homes()) {
     if (home.is_due() && (!home.by_policy() || may_fail_back(state, group.name(), wall_time))) {
       nodes.push_back(home.node());
     }

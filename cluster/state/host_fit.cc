@@ -5,7 +5,6 @@
 
 #include "cluster/base/units.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
@@ -29,7 +28,7 @@ std::string missing_switch(const HostNeeds& needs, const HostOffer& offer) {
 std::uint64_t needed_processor(const ClusterState& state, const std::string& vm) {
   constexpr std::uint64_t kBaseline = 1;
   const std::uint64_t level = state.property(ObjectKind::kVm, vm, "ProcessorProfile").number();
-  if (level == kBaseline || version_in_force(state) < ApplyVersion::kOutages) return level;
+  if (level == kBaseline) return level;
   const pb::OnOff mode = hardware_row(state, vm).settings().options().migration_compatibility();
   return mode == pb::SETTING_ON ? kBaseline : level;
 }

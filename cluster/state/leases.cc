@@ -2,25 +2,16 @@
 
 #include <algorithm>
 
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_files.h"
 
 namespace failsim {
-namespace {
 
-bool has_role_leases(const ClusterState& state) {
-  return version_in_force(state) >= ApplyVersion::kOutages;
-}
-
-}  // namespace
-
-LeaseKind lease_kind_of(const ClusterState& state, const pb::Vm& group) {
-  return group.only_group() && has_role_leases(state) ? LeaseKind::kRoles : LeaseKind::kVms;
+LeaseKind lease_kind_of(const pb::Vm& group) {
+  return group.only_group() ? LeaseKind::kRoles : LeaseKind::kVms;
 }
 
 LeaseTimes lease_lengths(const ClusterState& state) {
-  return {state.lease_length(),
-          has_role_leases(state) ? state.detection_time() : state.lease_length()};
+  return {state.lease_length(), state.detection_time()};
 }
 
 LeaseTimes lease_bounds(const ClusterState& state) {
@@ -30,7 +21,7 @@ LeaseTimes lease_bounds(const ClusterState& state) {
 }
 
 bool is_unmonitored(const ClusterState& state, const pb::Vm& group) {
-  return state.node(group.owner())->isolated() && lease_kind_of(state, group) == LeaseKind::kVms;
+  return state.node(group.owner())->isolated() && lease_kind_of(group) == LeaseKind::kVms;
 }
 
 bool pauses_when_isolated(const ClusterState& state, const pb::Vm& vm) {

@@ -2,8 +2,7 @@
 // node that has none.
 //
 // One grant renews two leases. The VM lease includes the time for which a node may be isolated. The
-// role lease covers the groups without a VM, and lasts only for the failure detection time. Below
-// functional level 13 both are equally long, because an owner may run an older program.
+// role lease covers the groups without a VM, and lasts only for the failure detection time.
 // docs/internals/safety.md has the argument.
 #pragma once
 
@@ -24,7 +23,7 @@ struct LeaseTimes {
   Duration of(LeaseKind kind) const { return kind == LeaseKind::kVms ? vms : roles; }
 };
 
-LeaseKind lease_kind_of(const ClusterState& state, const pb::Vm& group);
+LeaseKind lease_kind_of(const pb::Vm& group);
 // Returns the lengths that the properties ask for.
 LeaseTimes lease_lengths(const ClusterState& state);
 // Returns the lengths that no valid lease exceeds. A new leader waits this long.

@@ -6,16 +6,11 @@
 #include "cluster/base/subnet.h"
 #include "cluster/hardware/passive_settings.h"
 #include "cluster/property/resource_types.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
 namespace {
-
-bool has_client_links(const ClusterState& state) {
-  return version_in_force(state) >= ApplyVersion::kOutages;
-}
 
 std::string interface_problem(const ClusterState& state, const std::vector<NetworkId>& networks,
                               const pb::Node& node) {
@@ -49,7 +44,7 @@ std::string switch_problem(const ClusterState& state, const std::string& name,
 ClientLink link_of_adapter(const ClusterState& state, const pb::Vm& vm, const pb::Adapter& adapter,
                            const pb::Node& node) {
   std::string name = switch_of(state, vm.name(), adapter);
-  if (name.empty() || !has_client_links(state)) return {};
+  if (name.empty()) return {};
   ClientLink link{adapter.options().name(),
                   std::move(name),
                   {},
@@ -109,7 +104,7 @@ std::vector<ClientLink> address_links(const ClusterState& state, const pb::Vm& g
                                       const pb::Node& node) {
   std::vector<ClientLink> links;
   for (const pb::Resource* resource : state.resources_of(group.name())) {
-    if (resource->type() != kIpAddress || !resource->wanted() || !has_client_links(state)) continue;
+    if (resource->type() != kIpAddress || !resource->wanted()) continue;
     links.push_back({resource->name(),
                      "",
                      {network_of_address(state, *resource)},
@@ -121,8 +116,7 @@ std::vector<ClientLink> address_links(const ClusterState& state, const pb::Vm& g
 
 std::string address_problem(const ClusterState& state, const pb::Resource& resource,
                             const pb::Node& node) {
-  if (resource.type() != kIpAddress || !has_failed_interface(state) || !has_client_links(state))
-    return "";
+  if (resource.type() != kIpAddress || !has_failed_interface(state)) return "";
   return interface_problem(state, {network_of_address(state, resource)}, node);
 }
 
@@ -131,7 +125,7 @@ std::string adapter_problem(const ClusterState& state, const pb::Vm& vm,
   const pb::Node& owner = *state.node(vm.owner());
   if (has_failed_interface(state)) return link_of_adapter(state, vm, adapter, owner).problem;
   const std::string name = switch_of(state, vm.name(), adapter);
-  return name.empty() || !has_client_links(state) ? "" : switch_problem(state, name, owner);
+  return name.empty() ? "" : switch_problem(state, name, owner);
 }
 
 bool has_failed_interface(const ClusterState& state) {

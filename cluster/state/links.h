@@ -1,7 +1,7 @@
 // The links by which clients reach a group: the adapters of its VM, and its IP Address resources.
 //
 // An adapter needs its virtual switch. An external switch and an address need their node's
-// interface on a cluster network (networks.h). Below functional level 13, a group has no links.
+// interface on a cluster network (networks.h).
 #pragma once
 
 #include <string>

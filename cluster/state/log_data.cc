@@ -28,7 +28,7 @@ void add_undrained_roles(const ClusterState& state, NodeId node, const pb::Comma
     return attempt.trigger() == pb::TRIGGER_DRAIN;
   };
   for (const pb::Vm* group : state.groups_on(node)) {
-    if (!keeps_node_in_use(state, *group, ApplyVersion::kOutages)) continue;
+    if (!keeps_node_in_use(state, *group)) continue;
     const bool has_no_target =
         command.has_drain_step() && std::ranges::none_of(group->attempts(), is_by_drain);
     pb::LogData::Role& role = *data.add_roles();

@@ -10,8 +10,7 @@ namespace failsim {
 // Returns the values for an event that `command` is writing now.
 pb::LogData log_data_of(const ClusterState& state, const pb::EventRecord& event,
                         const pb::Command& command);
-// Returns only the values that seldom change, such as a GUID. An event from before functional level
-// 13 has stored nothing, so these values are read from a later state.
+// Returns only the values that seldom change, such as a GUID, so `state` may be a later one.
 pb::LogData lasting_log_data(const ClusterState& state, const pb::EventRecord& event);
 
 }  // namespace failsim

@@ -22,13 +22,8 @@ constexpr std::string_view kReturnNames[] = {
 class Check {
  public:
   Check(const ClusterState& state, const pb::Vm& vm, const pb::Node& target,
-        const pb::Request::Migrate& asked, ApplyVersion version)
-      : state_(state),
-        vm_(vm),
-        source_(*state.node(vm.owner())),
-        target_(target),
-        asked_(asked),
-        version_(version) {}
+        const pb::Request::Migrate& asked)
+      : state_(state), vm_(vm), source_(*state.node(vm.owner())), target_(target), asked_(asked) {}
 
   std::vector<FailedCheck> run() {
     vm_state();
@@ -42,9 +37,7 @@ class Check {
   void filter(const planner::Refusal& refusal);
   // Its memory goes along, while it runs.
   bool is_live() const { return asked_.type() == pb::MOVE_LIVE && !may_be_off(); }
-  bool may_be_off() const {
-    return version_ >= ApplyVersion::kGroupPolicies && is_off(vm_) && !asked_.only_live();
-  }
+  bool may_be_off() const { return is_off(vm_) && !asked_.only_live(); }
 
   void fail(std::string_view check, CheckReturn returns, Code code, std::string message,
             std::string next) {
@@ -57,7 +50,6 @@ class Check {
   const pb::Node& source_;
   const pb::Node& target_;
   const pb::Request::Migrate& asked_;
-  const ApplyVersion version_;
   std::vector<FailedCheck> failed_;
 };
 
@@ -65,7 +57,7 @@ void Check::vm_state() {
   const pb::Task* task = state_.open_migration(vm_);
   // One whose MigrationState is 0 again comes to its end, and the next one waits for that.
   const bool is_over = task == state_.job_of(vm_) && task != nullptr && task->job().phase() == 0;
-  if (task != nullptr && !(is_over && version_ >= ApplyVersion::kMemoryAndNames)) {
+  if (task != nullptr && !is_over) {
     const bool waits = task->job().queued_index() != 0;
     fail(
         "migrations", CheckReturn::kInvalidState, Code::kClusterBusy,
@@ -95,8 +87,7 @@ void Check::vm_state() {
     return fail("VM state", CheckReturn::kInvalidState, error.code, error.message, error.next);
   }
   if (state == VmState::kRunning && !vm_.has_operation()) return;
-  if (is_starting(vm_) && version_ >= ApplyVersion::kMemoryAndNames)
-    return;  // it waits until the VM runs
+  if (is_starting(vm_)) return;  // it waits until the VM runs
   std::string next = "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.";
   if (is_off(vm_) && migrates_like_windows(state_)) {
     next = "Start it first, or move it with a quick migration: --type quick.";
@@ -152,18 +143,15 @@ void Check::filter(const planner::Refusal& refusal) {
   const auto report_once = [&](std::string_view check) {
     if (failed_.empty() || failed_.back().check != check) report(check, CheckReturn::kFailed);
   };
-  const bool knows_groups = version_ >= ApplyVersion::kGroupPolicies;
   switch (refusal.filter) {
     case kNodeUp:
     case kNotPaused:
       return report_once("target");
     case kLock:
-      if (knows_groups) report("lock", CheckReturn::kInvalidState);
-      return;
+      return report("lock", CheckReturn::kInvalidState);
     case kPossibleOwners:
     case kAntiAffinity:
-      if (knows_groups) report_once("owners");
-      return;
+      return report_once("owners");
     case kSourceMigrates:
     case kTargetMigrates:
       return report("migration limits", CheckReturn::kNotSupported);
@@ -197,9 +185,9 @@ std::string_view name(CheckReturn value) {
 }
 
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
-                                       const pb::Request::Migrate& asked, ApplyVersion version) {
+                                       const pb::Request::Migrate& asked) {
   const pb::Node* node = state.node(asked.target());
-  if (node != nullptr) return Check(state, vm, *node, asked, version).run();
+  if (node != nullptr) return Check(state, vm, *node, asked).run();
   if (asked.target() == kNoNode && asked.target_name().empty()) {
     return {{"target",
              CheckReturn::kFailed,

@@ -16,7 +16,6 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
 
@@ -45,8 +44,7 @@ struct FailedCheck {
 
 // The checks that fail, in a fixed order; empty if the VM may go as it was asked.
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
-                                       const pb::Request::Migrate& asked,
-                                       ApplyVersion version = kNewestVersion);
+                                       const pb::Request::Migrate& asked);
 
 // Returns the cluster property `MigrateLikeWindows`.
 bool migrates_like_windows(const ClusterState& state);

@@ -120,15 +120,14 @@ Why why_it_waits(const ClusterState& state, const pb::Task& task) {
   return failsim::why(Why::MIGRATION_LIMIT, waits + why);
 }
 
-void begin_waiting_migrations(const ClusterState& state, ApplyVersion version, Mistakes mistakes,
+void begin_waiting_migrations(const ClusterState& state, Mistakes mistakes,
                               const std::function<bool(TaskId)>& begin) {
   if (state.waiting_jobs().empty()) return;
   Slots slots(state);
   const std::vector<TaskId> waiting(state.waiting_jobs().begin(), state.waiting_jobs().end());
   for (const TaskId id : waiting) {
     const pb::Task& task = *state.task(id);
-    const bool has_to_wait = !not_yet(state, task).empty();
-    if (has_to_wait && version >= ApplyVersion::kMemoryAndNames) continue;
+    if (!not_yet(state, task).empty()) continue;
     const Route route = route_of(state, task);
     const bool has_room = mistakes.has(Mistake::kIgnoreTargetSlot) ? slots.has_room(route.source)
                                                                    : slots.has_room(route);

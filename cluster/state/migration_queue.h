@@ -14,7 +14,6 @@
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
 #include "cluster/event/reasons.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -32,7 +31,7 @@ Why why_it_waits(const ClusterState& state, const pb::Task& task);
 
 // Calls `begin` for each waiting job whose turn has come. `begin` changes `state`, and returns
 // false if it has ended the job instead. Called whenever slots may have become free.
-void begin_waiting_migrations(const ClusterState& state, ApplyVersion version, Mistakes mistakes,
+void begin_waiting_migrations(const ClusterState& state, Mistakes mistakes,
                               const std::function<bool(TaskId)>& begin);
 
 }  // namespace failsim

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "cluster/base/units.h"
-#include "cluster/state/functional_level.h"
 
 namespace failsim {
 
@@ -46,11 +45,6 @@ NetworkState network_state(const ClusterState& state, NetworkId network) {
 
 InterfaceState interface_state(const ClusterState& state, NetworkId network, NodeId node) {
   return state_on(agreed_network(state, network), *state.node(node));
-}
-
-bool is_watched(const ClusterState& state, NetworkId network) {
-  return state.layout().carries_heartbeats(network) ||
-         version_in_force(state) >= ApplyVersion::kOutages;
 }
 
 NetworkId find_network(const ClusterState& state, std::string_view typed) {

@@ -32,10 +32,6 @@ inline constexpr std::uint32_t kRoleNone = 0;
 inline constexpr std::uint32_t kRoleCluster = 1;
 inline constexpr std::uint32_t kRoleClusterAndClient = 3;
 
-// Returns true if the nodes notice when the network fails. From functional level 13 on, a network
-// without heartbeats carries probes, which stand in for the link state that an adapter reports.
-bool is_watched(const ClusterState& state, NetworkId network);
-
 // The cluster properties that list networks by name.
 inline constexpr std::string_view kMigrationOrder = "MigrationNetworkOrder";
 inline constexpr std::string_view kMigrationExcluded = "MigrationExcludeNetworks";

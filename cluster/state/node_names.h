@@ -1,6 +1,5 @@
 // Decides which names nodes, sites and networks may have. `failsim up`, scenarios, cluster files
-// and the request that adds a node all use these checks. They are part of apply version 9, so a
-// change needs a new version.
+// and the request that adds a node all use these checks.
 #pragma once
 
 #include <optional>

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "cluster/event/event_record.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_hardware.h"
@@ -34,15 +33,10 @@ bool has_lost_pages(const ClusterState& state, const pb::Vm& vm) {
 // A node applies an entry a little later than the leader proposed it.
 constexpr Duration kOrderDelay = 50 * kMillisecond;
 
-bool counts_witnesses(const ClusterState& state) {
-  return version_in_force(state) >= ApplyVersion::kWitnesses;
-}
-
 // The first step of such an operation ends when the guest has stopped.
-bool awaits_stop(const ClusterState& state, const pb::Vm& vm) {
+bool awaits_stop(const pb::Vm& vm) {
   return vm.has_operation() && vm.operation().step() == 0 &&
-         plan_under_way(vm).from == VmState::kRunning && !is_starting(vm) &&
-         counts_witnesses(state);
+         plan_under_way(vm).from == VmState::kRunning && !is_starting(vm);
 }
 
 std::optional<pb::Outage::Cause> interruption_in_rows(const ClusterState& state, const pb::Vm& vm) {
@@ -55,7 +49,7 @@ std::optional<pb::Outage::Cause> interruption_in_rows(const ClusterState& state,
   const bool is_moved = is_pending && (vm.moves_to() != kNoNode || vm.stopped_for_drain());
   const bool has_failed = vm.left_failed() || vm.asked_to_fail();
   if (!should_run(vm) && !is_starting(vm) && !is_preempted && !is_moved && !has_failed &&
-      !awaits_stop(state, vm)) {
+      !awaits_stop(vm)) {
     return std::nullopt;
   }
   const bool has_survived = is_pinned(state, vm) && shown_state(state, vm) != VmState::kInvalid;
@@ -65,7 +59,7 @@ std::optional<pb::Outage::Cause> interruption_in_rows(const ClusterState& state,
   if (has_failed || vm.is_hung()) return pb::Outage::GUEST_FAILURE;
   if (is_starting(vm) || vm.waits_for_room()) return pb::Outage::RESTART;
   if (is_held_still(state, vm)) return pb::Outage::STORAGE;
-  if (awaits_stop(state, vm) && lost_volume(state, vm) != nullptr) return pb::Outage::STORAGE;
+  if (awaits_stop(vm) && lost_volume(state, vm) != nullptr) return pb::Outage::STORAGE;
   if (is_in_blackout(state, vm) || has_lost_pages(state, vm)) return pb::Outage::LIVE_MIGRATION;
   return std::nullopt;
 }
@@ -214,14 +208,14 @@ pb::GuestPauses redated(const ClusterState& state, pb::GuestPauses measured) {
 class Correction {
  public:
   Correction(const ClusterState& state, const pb::Vm& vm, const pb::GuestPauses& measured)
-      : state_(state), vm_(vm), measured_(measured), is_exact_(counts_witnesses(state)) {}
+      : state_(state), vm_(vm), measured_(measured) {}
 
   Outages outages() && {
     for (const pb::Outage& outage : vm_.outages()) {
       if (outage.end_ns() != 0) keep_or_replace(outage);
     }
     for (const pb::Outage& pause : measured_.pauses()) add(pause);
-    if (is_exact_) add_open_wait();
+    add_open_wait();
     return std::move(outages_);
   }
 
@@ -241,8 +235,6 @@ class Correction {
       is_replaced = correct_by_last_write(state_, vm_, outage, measured_, shutdown_in(outage));
     } else if (outage.is_estimate()) {
       is_replaced = correct_estimate(outage, measured_);
-    } else if (!is_exact_) {
-      return outages_.push_back(std::move(outage));
     } else if (is_unconfirmed(outage)) {
       is_replaced = was_never_held(outage, measured_);
       // A guest that is lost while it is held never reports when it obeyed.
@@ -266,17 +258,15 @@ class Correction {
   pb::Outage as_outage(pb::Outage pause, std::int64_t end) const {
     *pause.mutable_guest() = measured_.guest();
     pause.set_job(migration_between(state_, vm_, pause.start_ns(), end));
-    if (is_exact_) pause.set_is_measured(true);
+    pause.set_is_measured(true);
     return pause;
   }
 
   void add(pb::Outage pause) {
     *pause.mutable_guest() = measured_.guest();
     if (pause.end_ns() == 0) pause.set_end_ns(end_by_blackout(outages_, pause));
-    if (is_exact_) limit_to_service(pause);
-    if (pause.end_ns() == 0 ||
-        (is_exact_ && (is_gone(pause) || is_dated_by_entries(outages_, pause))))
-      return;
+    limit_to_service(pause);
+    if (pause.end_ns() == 0 || is_gone(pause) || is_dated_by_entries(outages_, pause)) return;
     pb::Outage outage = as_outage(pause, pause.end_ns());
     outage.set_resumed_in_place(true);
     for (const pb::Outage& estimate : replaced_) {
@@ -338,7 +328,6 @@ class Correction {
   const ClusterState& state_;
   const pb::Vm& vm_;
   const pb::GuestPauses& measured_;
-  const bool is_exact_;
   Outages outages_;
   Outages replaced_;
 };
@@ -360,7 +349,7 @@ bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other) {
 
 bool is_in_service(const ClusterState& state, const pb::Vm& vm) {
   const bool runs = state_of(vm) == VmState::kRunning && vm.want() == pb::GUEST_RUNNING;
-  return runs || awaits_stop(state, vm);
+  return runs || awaits_stop(vm);
 }
 
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm) {
@@ -389,7 +378,7 @@ Duration time_skipped_by(const pb::EventRecord& event) {
 
 std::int64_t time_before(const ClusterState& state, std::int64_t end, Duration length) {
   std::int64_t start = end - length;
-  if (state.cluster().passed_ns() == 0 || !counts_witnesses(state)) return start;
+  if (state.cluster().passed_ns() == 0) return start;
   for (const auto& [number, event] : std::views::reverse(state.events())) {
     if (event->wall_time_ns() <= start) break;
     if (event->wall_time_ns() <= end) start -= time_skipped_by(*event);
@@ -398,7 +387,7 @@ std::int64_t time_before(const ClusterState& state, std::int64_t end, Duration l
 }
 
 std::int64_t with_all_advances(const ClusterState& state, std::int64_t time) {
-  if (time == 0 || state.cluster().passed_ns() == 0 || !counts_witnesses(state)) return time;
+  if (time == 0 || state.cluster().passed_ns() == 0) return time;
   auto event = state.events().end();
   while (event != state.events().begin() && std::prev(event)->second->wall_time_ns() > time)
     --event;
@@ -487,10 +476,9 @@ std::optional<Outages> with_pauses(const ClusterState& state, const pb::GuestPau
   if (open_outage(*vm) != nullptr && !replaces_wait) return std::nullopt;
   Outages outages = Correction(state, *vm, redated(state, measured)).outages();
   const auto kept = std::span(outages).last(std::min<std::size_t>(outages.size(), kOutagesKept));
-  const auto is_same = [&state](const pb::Outage& one, const pb::Outage& other) {
-    return has_same_times(one, other) &&
-           ((one.cause() == other.cause() && is_unconfirmed(one) == is_unconfirmed(other)) ||
-            !counts_witnesses(state));
+  const auto is_same = [](const pb::Outage& one, const pb::Outage& other) {
+    return has_same_times(one, other) && one.cause() == other.cause() &&
+           is_unconfirmed(one) == is_unconfirmed(other);
   };
   if (std::ranges::equal(kept, vm->outages(), is_same)) return std::nullopt;
   return outages;

@@ -4,23 +4,16 @@
 
 #include "cluster/migration/post_copy.h"
 #include "cluster/state/affinity.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_row.h"
 
 namespace failsim::planner {
 namespace {
 
-// Older apply versions also count a VM that is off and waits for memory.
-bool occupies_node(const ClusterState& state, const pb::Vm& group, ApplyVersion version) {
-  if (version < ApplyVersion::kPlanner) return is_wanted(state, group);
-  return is_active(state, group);
-}
-
 std::map<NodeId, const pb::Vm*> conflicts_of(const ClusterState& state, const pb::Vm& group,
-                                             const GroupRules& settings, ApplyVersion version) {
+                                             const GroupRules& settings) {
   std::map<NodeId, const pb::Vm*> conflicts;
   for (const pb::Vm* other : groups_sharing(state, kAntiAffinity, settings.apart)) {
-    if (other->name() == group.name() || !occupies_node(state, *other, version)) continue;
+    if (other->name() == group.name() || !is_active(state, *other)) continue;
     if (!is_guest_dead(state, *other)) conflicts.try_emplace(other->owner(), other);
     if (const pb::Task* job = state.job_of(*other))
       conflicts.try_emplace(job->job().target(), other);
@@ -35,8 +28,7 @@ Way way_of(const pb::Vm& group, pb::MoveType type) {
   return type == pb::MOVE_LIVE ? Way::kLiveMigration : Way::kStopAndStart;
 }
 
-Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how,
-               ApplyVersion version)
+Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how)
     : state(&cluster), group(row), trigger(why), way(how), now(cluster.policy_time()) {
   if (group == nullptr) {
     site = cluster.preferred_site();
@@ -49,11 +41,10 @@ Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, 
   // An unclustered VM takes its files along, as in a shared-nothing migration.
   if (!group->is_unclustered()) pinned_by = local_file(cluster, *group);
   if (pinned_by && cluster.cluster_dword("LocalFilesPinVms") == 0) pinned_by.reset();
-  if (way > Way::kStart && version_in_force(cluster) >= ApplyVersion::kOutages)
-    unreadable = lost_file(cluster, *group);
+  if (way > Way::kStart) unreadable = lost_file(cluster, *group);
   site = cluster.preferred_site(ObjectKind::kGroup, group->name());
   if (site == kNoSite) site = cluster.layout().site_of(group->owner());
-  conflicts = conflicts_of(cluster, *group, settings, version);
+  conflicts = conflicts_of(cluster, *group, settings);
 }
 
 bool Demand::has_memory_on(NodeId node) const {

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "cluster/base/ids.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/host_fit.h"
@@ -30,10 +29,8 @@ enum class Way : std::uint8_t {
 Way way_of(const pb::Vm& group, pb::MoveType type);
 
 struct Demand {
-  // `row` is null for a group that is about to be created. `rules` is the apply version, because
-  // apply checks a command with the same filters.
-  Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how,
-         ApplyVersion version = kNewestVersion);
+  // `row` is null for a group that is about to be created.
+  Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, Way how);
 
   // Returns true if `node` has reserved the VM's memory already.
   bool has_memory_on(NodeId node) const;

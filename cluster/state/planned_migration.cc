@@ -109,17 +109,16 @@ MigrationTimeline migrations_at_its_turn(const ClusterState& state, const Migrat
 }  // namespace
 
 std::optional<Error> migration_refused(const ClusterState& state,
-                                       const pb::Request::Migrate& request, ApplyVersion version,
+                                       const pb::Request::Migrate& request,
                                        bool may_fail_in_setup) {
   const pb::Vm* vm = state.vm(request.vm());
-  if (vm == nullptr && state.group(request.vm()) != nullptr &&
-      version >= ApplyVersion::kMembership) {
+  if (vm == nullptr && state.group(request.vm()) != nullptr) {
     return Error{Code::kInvalidParameter, "Group '" + request.vm() + "' has no VM.",
                  "'failsim group move " + quoted_name(request.vm()) + "' moves it."};
   }
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
-  const auto failed = failed_checks(state, *vm, request, version);
+  const auto failed = failed_checks(state, *vm, request);
   const bool begins = failed.empty() || (may_fail_in_setup && fails_in_setup(state, failed));
   if (!begins) return joined(failed);
   if (request.no_queue() && would_wait(state, vm->owner(), request.target())) {

@@ -10,7 +10,6 @@
 #include "cluster/migration/dirty_habit.h"
 #include "cluster/migration/forecast.h"
 #include "cluster/proto/command.pb.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -19,7 +18,6 @@ namespace failsim {
 // `may_fail_in_setup`, a migration for which fails_in_setup() is true may begin, too.
 std::optional<Error> migration_refused(const ClusterState& state,
                                        const pb::Request::Migrate& request,
-                                       ApplyVersion version = kNewestVersion,
                                        bool may_fail_in_setup = false);
 
 // Returns the plan of a VM's migration from its owner, as the VM and the cluster are configured.

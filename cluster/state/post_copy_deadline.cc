@@ -1,11 +1,11 @@
 #include "cluster/state/post_copy_deadline.h"
 
 #include <utility>
+#include <vector>
 
 #include "cluster/migration/bandwidth.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/migration/transfer_rate.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/migration_costs.h"
 
 namespace failsim {
@@ -16,9 +16,7 @@ std::uint64_t least_share(const ClusterState& state, NodeId source) {
   const pb::Node* node = state.node(source);
   if (node == nullptr) return 0;
   LinkLimits limits = link_limits(state, *node);
-  if (limits.link == 0 && version_in_force(state) >= ApplyVersion::kWitnesses) {
-    limits.link = kModelledLinkSpeed;
-  }
+  if (limits.link == 0) limits.link = kModelledLinkSpeed;
   return bandwidth_share(smaller_bandwidth(limits.link, limits.source),
                          state.cluster_dword("MaximumParallelMigrations"));
 }
@@ -32,28 +30,18 @@ Duration post_copy_limit(const ClusterState& state, const pb::Vm& vm, const pb::
   return post_copy_limit(vm.config(), parameters);
 }
 
-PostCopyLimits post_copy_limits(const ClusterState& state) {
-  PostCopyLimits limits;
-  for (const TaskId job : state.jobs_in_flight()) {
-    const pb::Task* task = state.task(job);
-    const pb::Vm* vm = task == nullptr ? nullptr : state.vm(task->job().vm());
-    if (vm == nullptr || !pages_follow(*vm, *task)) continue;
-    limits[task->id()] = post_copy_limit(state, *vm, task->job());
-  }
-  return limits;
-}
-
-void extend_post_copies(ClusterState& state, const PostCopyLimits& before, ApplyVersion version) {
-  for (const auto& [id, limit] : post_copy_limits(state)) {
-    const auto former = before.find(id);
-    if (former == before.end()) continue;
-    pb::Task task = *state.task(id);
+void extend_post_copies(ClusterState& state) {
+  const std::vector<TaskId> jobs(state.jobs_in_flight().begin(), state.jobs_in_flight().end());
+  for (const TaskId id : jobs) {
+    const pb::Task* found = state.task(id);
+    const pb::Vm* vm = found == nullptr ? nullptr : state.vm(found->job().vm());
+    if (vm == nullptr || !pages_follow(*vm, *found)) continue;
+    const Duration limit = post_copy_limit(state, *vm, found->job());
+    if (limit <= found->job().granted_ns()) continue;
+    pb::Task task = *found;
     pb::MigrationJob& job = *task.mutable_job();
-    const bool is_granted = version >= ApplyVersion::kMemoryAndNames && job.granted_ns() != 0;
-    const Duration granted = is_granted ? job.granted_ns() : former->second;
-    if (limit <= granted) continue;
-    job.set_phase_deadline_ns(add(job.phase_deadline_ns(), limit - granted));
-    if (is_granted) job.set_granted_ns(limit);
+    job.set_phase_deadline_ns(add(job.phase_deadline_ns(), limit - job.granted_ns()));
+    job.set_granted_ns(limit);
     state.put(std::move(task));
   }
 }

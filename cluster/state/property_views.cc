@@ -6,7 +6,6 @@
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/cluster_state.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/group_status.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/leases.h"
@@ -154,8 +153,6 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   if (spec.kind == ObjectKind::kCluster) {
     for (const RealisticSetting& one : kRealisticSettings) {
       if (state.realism() == Realism::kOff || one.property != spec.name) continue;
-      // Older releases in the cluster apply entries without this setting.
-      if (spec.level > 13 && spec.level > functional_level(state)) continue;
       return Value::dword(state.realism() == Realism::kOnProcesses ? one.on_processes : one.in_virtual_time);
     }
     for (const Profile::Default& one : state.profile().defaults) {
@@ -180,7 +177,6 @@ std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,
     return Value::dword(state.is_set(kind, object, "Metric") ? 0 : 1);
   }
   if (name == kDisksJson) return hardware_view(state, object, name);
-  if (name == "ClusterFunctionalLevel") return Value::dword(functional_level(state));
   if (name == "Profile") return Value::sz(std::string(state.profile().name));
   if (name == "FixQuorum") return Value::dword(state.cluster().is_forced() ? 1 : 0);
   if (name == "WitnessDynamicWeight") return Value::dword(state.cluster().witness_votes() ? 1 : 0);

@@ -17,8 +17,6 @@ std::vector<std::string> named_providers(const ClusterState& state, const std::s
   std::vector<std::string> names =
       state.property(ObjectKind::kGroup, group, "ProviderNames").texts();
   for (std::string& name : names) name = state.vm_name(name);
-  // Older apply versions leave the name of a deleted group in the list.
-  std::erase_if(names, [&state](const std::string& name) { return state.group(name) == nullptr; });
   return names;
 }
 

@@ -186,8 +186,7 @@ bool may_become(const ClusterState& state, const pb::Resource& resource, pb::Res
 }
 
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
-                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
-                     ApplyVersion version) {
+                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now) {
   const Settings settings(state, resource);
   const auto action = static_cast<RestartAction>(settings.number("RestartAction"));
   if (action == RestartAction::kNever) return {};
@@ -200,10 +199,8 @@ Recovery recovery_of(const ClusterState& state, const std::string& resource,
   // No sooner than a restart would be allowed again, as the documents have it.
   constexpr std::string_view kRetry = "RetryPeriodOnFailure";
   const std::uint64_t setting = settings.number(kRetry);
-  // Before apply version 8, a VM's value 0 had its own meaning only as the default.
-  const bool is_vm_default =
-      setting == 0 && state.resource(resource) == nullptr &&
-      (version >= ApplyVersion::kPlanner || !state.is_set(ObjectKind::kResource, resource, kRetry));
+  // For a VM, the value 0 has a meaning of its own.
+  const bool is_vm_default = setting == 0 && state.resource(resource) == nullptr;
   const Duration retry = std::max(is_vm_default ? kHour : settings.milliseconds(kRetry), period);
   const bool leaves = action == RestartAction::kThenElsewhere;
   return {.leaves = leaves,

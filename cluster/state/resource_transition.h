@@ -16,7 +16,6 @@
 
 #include "cluster/base/time.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 
 namespace failsim {
@@ -40,8 +39,7 @@ struct Recovery {
   Duration again_at = 0;      // when it is tried again here; 0 = not by itself
 };
 Recovery recovery_of(const ClusterState& state, const std::string& resource,
-                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now,
-                     ApplyVersion version = kNewestVersion);
+                     const google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now);
 // Remembers one more.
 void note_restart(google::protobuf::RepeatedField<std::int64_t>& restarts, Duration now);
 

@@ -5,7 +5,6 @@
 #include "cluster/base/unicode.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/witness.h"
@@ -47,10 +46,8 @@ ResourceView view_of(const pb::Resource& row) {
 std::vector<ResourceView> views_of(const ClusterState& state, const pb::Vm& vm) {
   const std::string configuration = called(kConfigurationType, vm.name());
   const pb::ResourceState of_vm = state_of_vm(vm);
-  const pb::ResourceState of_configuration = version_in_force(state) < ApplyVersion::kOwnNames
-                                                 ? of_vm
-                                             : is_registered(state, vm) ? pb::RESOURCE_ONLINE
-                                                                        : pb::RESOURCE_OFFLINE;
+  const pb::ResourceState of_configuration =
+      is_registered(state, vm) ? pb::RESOURCE_ONLINE : pb::RESOURCE_OFFLINE;
   return {{called(kVmType, vm.name()), vm.name(), kVmType, of_vm, {configuration}},
           {configuration, vm.name(), kConfigurationType, of_configuration, {}}};
 }

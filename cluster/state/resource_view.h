@@ -43,8 +43,8 @@ bool has_separate_configurations(const ClusterState& state);
 // Returns false while the VM's configuration resource is offline. Hyper-V then does not know the
 // VM.
 bool is_registered(const ClusterState& state, const pb::Vm& vm);
-// From functional level 10 on, the Cluster Group shows the witness as a resource. That resource has
-// no row, and ignores its group: quorum must never wait for a group, whose moves need quorum.
+// The Cluster Group shows the witness as a resource. That resource has no row, and ignores its
+// group: quorum must never wait for a group, whose moves need quorum.
 std::optional<ResourceView> witness_resource(const ClusterState& state);
 bool is_witness_resource(const ClusterState& state, const std::string& name);
 // The VM that this resource belongs to; null if it belongs to none.

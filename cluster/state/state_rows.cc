@@ -4,7 +4,6 @@
 
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/field_hash.h"
-#include "cluster/state/functional_level.h"
 
 namespace failsim {
 namespace {
@@ -98,11 +97,9 @@ std::uint64_t ClusterState::hash() const {
 }
 
 std::uint64_t ClusterState::hash_rows() const {
-  const Wording wording =
-      version_in_force(*this) >= ApplyVersion::kHardware ? Wording::kIgnored : Wording::kHashed;
-  std::uint64_t hash = cluster_.hash(wording);
+  std::uint64_t hash = cluster_.hash();
   const auto add = [&](const auto& rows) {
-    for (const auto& [key, row] : rows) hash = hash_number(row.hash(wording), hash);
+    for (const auto& [key, row] : rows) hash = hash_number(row.hash(), hash);
   };
   add(nodes_);
   add(evicted_);
@@ -117,7 +114,7 @@ std::uint64_t ClusterState::hash_rows() const {
   add(events_);
   add(replies_);
   for (const auto& [key, value] : properties_) {
-    hash = hash_number(value.hash(wording), hash_bytes(key, hash));
+    hash = hash_number(value.hash(), hash_bytes(key, hash));
   }
   return hash;
 }

@@ -1,21 +1,16 @@
 #include "cluster/state/unclustered.h"
 
-#include "cluster/state/functional_level.h"
 #include "cluster/state/leases.h"
 
 namespace failsim {
 
-bool belongs_to_computer(const ClusterState& state, const pb::Vm& vm) {
-  return vm.is_unclustered() && version_in_force(state) >= ApplyVersion::kOutages;
-}
-
-bool is_unleased(const ClusterState& state, const pb::Vm& vm) {
-  return belongs_to_computer(state, vm) && vm.job() == 0 && vm.moves_to() == kNoNode &&
+bool is_unleased(const pb::Vm& vm) {
+  return vm.is_unclustered() && vm.job() == 0 && vm.moves_to() == kNoNode &&
          !vm.lease_change().clusters();
 }
 
 bool may_outlive_service(const ClusterState& state, const pb::Vm& vm) {
-  if (!belongs_to_computer(state, vm)) return false;
+  if (!vm.is_unclustered()) return false;
   // A forced quorum has fenced all older guests at the volume.
   if (vm.epoch().recovery() < state.cluster().recovery_epoch()) return false;
   // The target of a migration has been ordered nothing but a leased guest so far.
@@ -46,7 +41,7 @@ VmState shown_state(const ClusterState& state, const pb::Vm& vm) {
     const pb::Node& owner = *state.node(vm.owner());
     const bool is_on = owner.fenced() && owner.computer_fate() == pb::FATE_SURVIVED;
     if (!is_on || vm.was_left_leased()) return VmState::kInvalid;
-  } else if (holds_memory(vm) && is_owner_absent(state, vm) && !belongs_to_computer(state, vm)) {
+  } else if (holds_memory(vm) && is_owner_absent(state, vm) && !vm.is_unclustered()) {
     return VmState::kInvalid;
   }
   return vm_state_of(vm.state()).value_or(VmState::kInvalid);

@@ -1,7 +1,7 @@
 // Derives from the replicated state what is known about the guest of an unclustered VM.
 //
-// From functional level 13 on, such a guest is "unleased": it executes without a lease, and
-// outlives the Cluster service of its computer. No timeout can therefore prove that it has stopped.
+// Such a guest is "unleased": it executes without a lease, and outlives the Cluster service of its
+// computer. No timeout can therefore prove that it has stopped.
 // Its VM is "pinned" until the owner acknowledges otherwise or the computer is known to have ended.
 // docs/internals/safety.md has the argument.
 #pragma once
@@ -12,10 +12,8 @@
 
 namespace failsim {
 
-// Returns true if the VM is unclustered, and the cluster has functional level 13.
-bool belongs_to_computer(const ClusterState& state, const pb::Vm& vm);
 // Returns true if the owner, once it has applied this state, runs the guest without a lease.
-bool is_unleased(const ClusterState& state, const pb::Vm& vm);
+bool is_unleased(const pb::Vm& vm);
 // Returns true if a guest that the owner has, or gets, may be unleased and alive.
 bool may_outlive_service(const ClusterState& state, const pb::Vm& vm);
 // Returns true if a guest may be executing without a lease, even on an owner that lags behind.

@@ -8,7 +8,6 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/disks.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/volumes.h"
 
@@ -19,9 +18,8 @@ constexpr std::string_view kStoreRoot = "VmStoreRootPath";
 
 // Most VMs have the default hardware, and this spares them the work on paths.
 bool has_only_own_files(const ClusterState& state, const pb::Vm& vm) {
-  return version_in_force(state) < ApplyVersion::kOutages ||
-         (!state.hardware().contains(vm.name()) &&
-          !state.is_set(ObjectKind::kVm, vm.name(), kStoreRoot));
+  return !state.hardware().contains(vm.name()) &&
+         !state.is_set(ObjectKind::kVm, vm.name(), kStoreRoot);
 }
 
 bool is_on_local_drive(const ClusterState& state, const pb::Vm& vm, const std::string& path) {
@@ -131,12 +129,6 @@ std::vector<std::string> vms_on_volume(const ClusterState& state, const std::str
   for (std::string& name : state.objects_with(ObjectKind::kVm, kStoreRoot)) {
     const std::string folder = as_folder(state.property(ObjectKind::kVm, name, kStoreRoot).text());
     if (volume_of_path(state, folder) == volume) found.insert(std::move(name));
-  }
-  if (version_in_force(state) < ApplyVersion::kOutages) {
-    std::erase_if(found, [&](const std::string& name) {
-      const pb::Vm& vm = *state.vm(name);
-      return volume_of(vm) != volume && vm.storage_move().to() != volume;
-    });
   }
   return {found.begin(), found.end()};
 }

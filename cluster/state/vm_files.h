@@ -1,8 +1,7 @@
 // The files that a VM needs, and the volumes or local drives that they are on.
 //
 // A VM needs its configuration, each attached disk and the parents of differencing disks while it
-// runs. It needs the image in a DVD drive only to start and to move. Below functional level 13,
-// only the VM's own volume counts, because all nodes must derive the same rows.
+// runs. It needs the image in a DVD drive only to start and to move.
 #pragma once
 
 #include <cstdint>

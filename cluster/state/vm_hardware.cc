@@ -7,9 +7,8 @@
 #include "cluster/state/disks.h"
 
 namespace failsim {
-namespace {
 
-const RowPtr<pb::Hardware>& row_or_default(const ClusterState& state, const std::string& vm) {
+const RowPtr<pb::Hardware>& shared_hardware(const ClusterState& state, const std::string& vm) {
   static const RowPtr<pb::Hardware> kDefault = [] {
     pb::Hardware hardware;
     *hardware.mutable_settings() = default_settings();
@@ -19,24 +18,8 @@ const RowPtr<pb::Hardware>& row_or_default(const ClusterState& state, const std:
   return found == state.hardware().end() ? kDefault : found->second.shared();
 }
 
-}  // namespace
-
 const pb::Hardware& hardware_row(const ClusterState& state, const std::string& vm) {
-  return *row_or_default(state, vm);
-}
-
-Result<RowPtr<pb::Hardware>> hardware_of(const ClusterState& state, const std::string& vm) {
-  const Value* settings = state.stored_property(ObjectKind::kVm, vm, kHardwareJson);
-  const Value* checkpoints = state.stored_property(ObjectKind::kVm, vm, kCheckpointsJson);
-  if (settings == nullptr && checkpoints == nullptr) return row_or_default(state, vm);
-  pb::Hardware hardware = hardware_row(state, vm);
-  hardware.set_vm(vm);
-  std::optional<Error> error;
-  if (settings != nullptr) error = read_hardware_json(settings->text(), hardware);
-  if (checkpoints != nullptr && !error)
-    error = read_checkpoints_json(checkpoints->text(), hardware);
-  if (error) return Error{error->code, "VM '" + vm + "': " + error->message, error->next};
-  return shared_row(std::move(hardware));
+  return *shared_hardware(state, vm);
 }
 
 std::string switch_of(const ClusterState& state, const std::string& vm,
@@ -65,8 +48,7 @@ std::optional<Value> hardware_view(const ClusterState& state, const std::string&
     return Value::sz(disks_json(created_disks(state).take()));
   }
   const bool is_view = (property == kHardwareJson || property == kCheckpointsJson) &&
-                       state.hardware().contains(object) &&
-                       !state.is_set(ObjectKind::kVm, object, property);
+                       state.hardware().contains(object);
   if (!is_view) return std::nullopt;
   const pb::Hardware& hardware = hardware_row(state, object);
   return Value::sz(property == kHardwareJson ? hardware_json(hardware)

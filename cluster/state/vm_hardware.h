@@ -1,5 +1,4 @@
-// Reads the hardware of a VM, wherever it is kept: in its row, in the JSON properties of an older
-// release, or nowhere because it is the default.
+// Reads the hardware of a VM, which has no row while it is the default.
 #pragma once
 
 #include <optional>
@@ -11,11 +10,9 @@
 
 namespace failsim {
 
-// Returns the row, or the default. Rules that decide placement and space use only this.
+// Both return the row, or the default.
 const pb::Hardware& hardware_row(const ClusterState& state, const std::string& vm);
-// Also reads the JSON properties, which exist below functional level 10. A property that could not
-// be converted remains at later levels, and the result is then its error.
-Result<RowPtr<pb::Hardware>> hardware_of(const ClusterState& state, const std::string& vm);
+const RowPtr<pb::Hardware>& shared_hardware(const ClusterState& state, const std::string& vm);
 
 std::string switch_of(const ClusterState& state, const std::string& vm, const pb::Adapter& adapter);
 // By default, only an unclustered VM is started by its node. The cluster starts the others.

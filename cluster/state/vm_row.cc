@@ -40,9 +40,8 @@ bool is_off(const pb::Vm& vm) {
   return !needs_memory(vm) && !vm.has_operation() && vm.job() == 0 && !vm.left_failed();
 }
 
-bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group, ApplyVersion version) {
+bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group) {
   if (group.is_unclustered()) return false;
-  if (version < ApplyVersion::kPlanner) return is_wanted(state, group);
   return is_active(state, group) && (!group.only_group() || owner_lives(state, group));
 }
 

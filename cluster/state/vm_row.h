@@ -6,7 +6,6 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
-#include "cluster/state/apply_version.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/task_result.h"
@@ -28,7 +27,7 @@ bool is_restoring(const pb::Vm& vm);
 // Returns true if the VM does not run, and the cluster will not start it.
 bool is_off(const pb::Vm& vm);
 // Returns true if the group keeps its node from counting as drained.
-bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group, ApplyVersion version);
+bool keeps_node_in_use(const ClusterState& state, const pb::Vm& group);
 // Returns the error for a request while an operation or a migration of the VM is under way.
 std::optional<Error> vm_busy(const pb::Vm& vm);
 

@@ -6,7 +6,6 @@
 
 #include "cluster/base/units.h"
 #include "cluster/migration/precopy.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/unclustered.h"
 #include "cluster/state/vm_files.h"
@@ -88,8 +87,7 @@ bool times_out(const pb::Failure& failure) {
 // The course of a shutdown is chosen when it begins, so it has to be chosen again when the guest
 // has its volume back or has recovered.
 bool can_shut_down_again(const ClusterState& state, const pb::Vm& vm) {
-  if (version_in_force(state) < ApplyVersion::kWitnesses || !times_out(vm.operation().failure()))
-    return false;
+  if (!times_out(vm.operation().failure())) return false;
   const std::optional<pb::Failure> failure = course_of_shutdown(state, vm).failure;
   return !failure || !times_out(*failure);
 }
@@ -120,8 +118,7 @@ std::optional<VmTransition> transition_of_operation(const ClusterState& state, c
   const bool needs_volume = work != Work::kShutdown && !operation.has_failure();
   // A start waits for a lost volume, whereas work that writes to it ends as a failure.
   const bool writes = work == Work::kSave || work == Work::kMerge;
-  if (writes && lost_volume(state, vm) != nullptr &&
-      version_in_force(state) >= ApplyVersion::kOutages) {
+  if (writes && lost_volume(state, vm) != nullptr) {
     return VmTransition{TransitionKind::kWorkIsDone};
   }
   if (needs_volume && !has_usable_volumes(state, vm)) return std::nullopt;
@@ -151,7 +148,7 @@ std::optional<VmTransition> transition_of_guest(const ClusterState& state, const
     return fails(lost->since_ns() + minutes * 60 * kSecond, pb::Reason::VOLUME_TIMEOUT);
   }
   if (!vm.is_hung() && !vm.has_failed_application()) return std::nullopt;
-  if (belongs_to_computer(state, vm)) return std::nullopt;  // Only the cluster monitors guests.
+  if (vm.is_unclustered()) return std::nullopt;  // Only the cluster monitors guests.
   const Duration at = vm.unwell_since_ns() + time_of_vm(state, vm, "HeartbeatTimeout");
   if (vm.is_hung()) {
     if (of_vm(state, vm, "CheckHeartbeat") == 0) return std::nullopt;
@@ -232,8 +229,7 @@ Course course_of(const ClusterState& state, const pb::Vm& vm, Work work) {
 }
 
 bool is_storage_move_orphaned(const ClusterState& state, const pb::Vm& vm) {
-  return vm.has_storage_move() && !owner_lives(state, vm) &&
-         version_in_force(state) >= ApplyVersion::kPlanner;
+  return vm.has_storage_move() && !owner_lives(state, vm);
 }
 
 std::optional<VmTransition> next_transition(const ClusterState& state, const pb::Vm& vm) {

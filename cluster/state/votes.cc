@@ -19,7 +19,6 @@ pb::Command::ChangeSeat seat_change(NodeId member, pb::Seat to, const Why& reaso
   pb::Command::ChangeSeat change;
   change.set_member(member);
   change.set_to(to);
-  change.set_reason(stored_text(reason));
   *change.mutable_why() = reason;
   return change;
 }

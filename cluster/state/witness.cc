@@ -2,7 +2,6 @@
 
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/resource_view.h"
 
 namespace failsim {
@@ -25,7 +24,6 @@ pb::ResourceState built_in_witness_state(const pb::Cluster& cluster) {
 }
 
 bool is_witness_stopped(const ClusterState& state) {
-  if (version_in_force(state) < ApplyVersion::kOutages) return false;
   const pb::Resource* disk = witness_disk(state);
   if (disk == nullptr) return built_in_witness_state(state.cluster()) != pb::RESOURCE_ONLINE;
   // A disk that has no vote must be online to get one.

@@ -30,7 +30,6 @@ enum class VmMethod : std::uint8_t {
   kResume,
   kTurnOff,
   kShutdown,
-  // From here on: since functional level 7.
   kForceShutdown,
   kMergeUndoDisks,
   kDiscardUndoDisks,

@@ -4,7 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "cluster/state/log_data.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/windows_log/event_data.h"
 #include "cluster/windows_log/event_match.h"
@@ -121,8 +120,7 @@ class NodeLogBuilder {
     if (repeats_local_event(event)) return;
     for (const WindowsEvent* written : windows_events_of(event)) {
       if (!writers_.writes(node_, *written, event)) continue;
-      const pb::LogData data =
-          event.has_log_data() ? event.log_data() : lasting_log_data(state_, event);
+      const pb::LogData& data = event.log_data();
       const std::string node = event.node() == kNoNode ? "" : node_name_in_event(state_, event);
       if (written->id != kRoleNotDrained || data.roles().empty()) {
         append(*written, {event, data, node});

@@ -21,7 +21,7 @@
 
 namespace failsim {
 
-inline constexpr std::uint32_t kWireVersion = 6;
+inline constexpr std::uint32_t kWireVersion = 7;
 inline constexpr std::size_t kFrameHeaderBytes = 16;
 inline constexpr std::size_t kMaximumPayloadBytes = 8 * 1024 * 1024;
 

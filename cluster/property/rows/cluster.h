@@ -14,9 +14,8 @@ constexpr std::string_view kMigrationNetworksPage =
 constexpr PropertySpec service_tuning(std::string_view name, std::int64_t minimum,
                                       std::int64_t maximum, std::int64_t default_number,
                                       std::string_view unit, std::string_view description) {
-  return for_scripts(number(kCluster, name, kRW, minimum, maximum, default_number, unit,
-                            description, "Get-Cluster (FailoverClusters)"),
-                     13);
+  return number(kCluster, name, kRW, minimum, maximum, default_number, unit, description,
+                "Get-Cluster (FailoverClusters)");
 }
 
 constexpr PropertySpec kClusterRows[] = {
@@ -46,17 +45,17 @@ constexpr PropertySpec kClusterRows[] = {
                            "Get-Cluster (FailoverClusters). The documentation calls the property "
                            "`SharedVolumeBlockCacheSizeInMB`."),
                     "guest reads are not cached"),
-    for_scripts(number(kCluster, "ClusSvcHangTimeout", kRW, 6, kMax, 135, "s",
-                       "How long the cluster service may hang before `HangRecoveryAction` applies.",
-                       kClusterPage)),
+    number(kCluster, "ClusSvcHangTimeout", kRW, 6, kMax, 135, "s",
+           "How long the cluster service may hang before `HangRecoveryAction` applies.",
+           kClusterPage),
     service_tuning("ClusSvcRegroupOpeningTimeout", 1, 20, 5, "s",
                    "How long a node waits for the other nodes when a membership change begins."),
-    since_level(6, number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 0, 30, 0, "s",
-                          "How long a partial network partition may last before the cluster prunes "
-                          "its membership. "
-                          "Pruning keeps one fully connected set of nodes and removes the other "
-                          "nodes. The value 0 turns pruning off.",
-                          "Cluster common properties (MsCS). The value 0 is specific to failsim.")),
+    in_force(number(kCluster, "ClusSvcRegroupPruningTimeout", kRW, 0, 30, 0, "s",
+                    "How long a partial network partition may last before the cluster prunes "
+                    "its membership. "
+                    "Pruning keeps one fully connected set of nodes and removes the other "
+                    "nodes. The value 0 turns pruning off.",
+                    "Cluster common properties (MsCS). The value 0 is specific to failsim.")),
     service_tuning(
         "ClusSvcRegroupStageTimeout", 2, 30, 5, "s",
         "How long a node waits for the other nodes in each stage of a membership change."),
@@ -66,10 +65,9 @@ constexpr PropertySpec kClusterRows[] = {
            "If 1, a group stays offline rather than violate the anti-affinity rules in its "
            "`AntiAffinityClassNames`.",
            kClusterPage, Effect::kInForce),
-    since_level(
-        6, number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, 5, "level",
-                  "The database format version that all members support.",
-                  "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
+    in_force(number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, kFunctionalLevel, "level",
+                    "The functional level of the cluster. It never changes.",
+                    "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
     number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 5, "s",
            "How long a group waits for its previous owner node at a cold start of the cluster.",
            kClusterPage, Effect::kInForce),
@@ -85,18 +83,16 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). Microsoft documents a maximum of 1024 MB, but real "
            "clusters use larger values.",
            Effect::kInForce),
-    since_level(13, number(kCluster, "ClusterNewVms", kRW, 0, 1, 1, "switch",
-                           "If 1, `New-VM` and `Import-VM` make their VM a clustered role.", kOwn)),
-    since_level(
-        6,
-        number(
-            kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
-            "The interval between heartbeats of nodes in different sites.",
-            "Cluster common properties (MsCS). The range is the same as for `CrossSubnetDelay`.")),
-    since_level(6, number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
-                          "The number of consecutive heartbeats that may be missed between sites.",
-                          "Cluster common properties (MsCS). The range is the same as for "
-                          "`CrossSubnetThreshold`.")),
+    in_force(number(kCluster, "ClusterNewVms", kRW, 0, 1, 1, "switch",
+                    "If 1, `New-VM` and `Import-VM` make their VM a clustered role.", kOwn)),
+    in_force(number(
+        kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
+        "The interval between heartbeats of nodes in different sites.",
+        "Cluster common properties (MsCS). The range is the same as for `CrossSubnetDelay`.")),
+    in_force(number(kCluster, "CrossSiteThreshold", kRW, 3, 120, 20, "heartbeats",
+                    "The number of consecutive heartbeats that may be missed between sites.",
+                    "Cluster common properties (MsCS). The range is the same as for "
+                    "`CrossSubnetThreshold`.")),
     ignored_because(
         number(kCluster, "CrossSubnetDelay", kRW, 250, 4000, 1000, "ms",
                "The interval between heartbeats of nodes in different subnets.", kClusterPage),
@@ -118,11 +114,10 @@ constexpr PropertySpec kClusterRows[] = {
                "write to and read from a majority, 2 write to a majority and read locally.",
                kClusterPage),
         "reads and writes always use a majority"),
-    since_level(14, number(kCluster, "DefaultBootTime", kRW, 0, kMax, 0, "ms",
-                           "The `BootTime` of a VM that has none of its own.", kOwn)),
-    for_scripts(number(kCluster, "DefaultNetworkRole", kRW, 0, 3, 2, "code",
-                       "The role that Windows gives to a network that it discovers.",
-                       kClusterPage)),
+    in_force(number(kCluster, "DefaultBootTime", kRW, 0, kMax, 0, "ms",
+                    "The `BootTime` of a VM that has none of its own.", kOwn)),
+    number(kCluster, "DefaultNetworkRole", kRW, 0, 3, 2, "code",
+           "The role that Windows gives to a network that it discovers.", kClusterPage),
     text(kCluster, "Description", Format::kSz, kRW, kTextLength,
          "A free-form description of the cluster.", kClusterPage, Effect::kInForce),
     ignored_because(
@@ -136,22 +131,20 @@ constexpr PropertySpec kClusterRows[] = {
            Effect::kInForce),
     number(kCluster, "DynamicQuorum", kRW, 0, 1, 0, "switch",
            "If 1, nodes that are Down lose their votes.", kClusterPage, Effect::kInForce),
-    since_level(13,
-                number(kCluster, "EndVmsWithoutQuorum", kRW, 0, 1, 0, "switch",
-                       "If 1, a node ends its clustered VMs when it has been without quorum for "
-                       "the failure detection time and the isolation period. If 0, it freezes "
-                       "them.",
-                       kOwn)),
-    since_level(14, number(kCluster, "EvictionProtectsRoles", kRW, 0, 1, 1, "switch",
-                           "If 1, a node that owns a role cannot be evicted. If 0, its VMs are "
-                           "turned off and started on other nodes.",
-                           kOwn)),
+    in_force(number(kCluster, "EndVmsWithoutQuorum", kRW, 0, 1, 0, "switch",
+                    "If 1, a node ends its clustered VMs when it has been without quorum for "
+                    "the failure detection time and the isolation period. If 0, it freezes "
+                    "them.",
+                    kOwn)),
+    in_force(number(kCluster, "EvictionProtectsRoles", kRW, 0, 1, 1, "switch",
+                    "If 1, a node that owns a role cannot be evicted. If 0, its VMs are "
+                    "turned off and started on other nodes.",
+                    kOwn)),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",
            kClusterPage),
-    since_level(
-        11,
+    in_force(
         script_switch(kCluster, "Formed", true,
                       "If 0, PowerShell and WMI show the nodes as computers that have not joined a "
                       "cluster. `Remove-Cluster` sets the property to 0, and `New-Cluster` to 1.",
@@ -160,25 +153,25 @@ constexpr PropertySpec kClusterRows[] = {
            "The longest time that a group waits for the groups that it depends on (see "
            "`ProviderNames`).",
            kClusterPage, Effect::kInForce),
-    since_level(14, number(kCluster, "GuestWaitThreshold", kRW, 500, 3'600'000, 2000, "ms",
-                           "A guest has an outage if it waits this long for its disk or for pages. "
-                           "A node reports storage that does not answer for this long.",
-                           kOwn)),
+    in_force(number(kCluster, "GuestWaitThreshold", kRW, 500, 3'600'000, 2000, "ms",
+                    "A guest has an outage if it waits this long for its disk or for pages. "
+                    "A node reports storage that does not answer for this long.",
+                    kOwn)),
     ignored_because(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
                            "What the watchdog does when the cluster service hangs.", kClusterPage),
                     "a hung node is treated as a failed node"),
-    since_level(14, number(kCluster, "HardwareNeedsHost", kRW, 0, 1, 0, "switch",
-                           "If 1, every change of a VM's hardware needs the acknowledgement of its "
-                           "host. If 0, only checkpoints and disks need it.",
-                           kOwn)),
+    in_force(number(kCluster, "HardwareNeedsHost", kRW, 0, 1, 0, "switch",
+                    "If 1, every change of a VM's hardware needs the acknowledgement of its "
+                    "host. If 0, only checkpoints and disks need it.",
+                    kOwn)),
     number(
         kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
         "If 1, groups stay offline when the cluster forms, regardless of their `PersistentState`.",
         kClusterPage, Effect::kInForce),
-    since_level(13, number(kCluster, "LocalFilesPinVms", kRW, 0, 1, 0, "switch",
-                           "If 1, a clustered VM with a file on a local drive can neither move nor "
-                           "fail over. If 0, it does both with a warning.",
-                           kOwn)),
+    in_force(number(kCluster, "LocalFilesPinVms", kRW, 0, 1, 0, "switch",
+                    "If 1, a clustered VM with a file on a local drive can neither move nor "
+                    "fail over. If 0, it does both with a warning.",
+                    kOwn)),
     number(kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
            "The Raft election timeout. Before starting an election, a follower waits for a random "
            "time between one and two election timeouts. A node reads this property when it starts.",
@@ -198,37 +191,37 @@ constexpr PropertySpec kClusterRows[] = {
            Effect::kInForce),
     service_tuning("MessageBufferLength", 0, kMax, 50, "messages",
                    "How many unacknowledged updates of the cluster database Windows buffers."),
-    since_level(13, number(kCluster, "MigrateLikeWindows", kRW, 0, 1, 0, "switch",
-                           "If 1, a live migration needs a running VM, fails in Setup on an "
-                           "incompatible or full node, shows its group as Pending, and restarts "
-                           "the VM's uptime.",
-                           kOwn)),
-    since_level(10, text(kCluster, "MigrationExcludeNetworks", Format::kMultiSz, kRW, kTextLength,
-                         "The networks that live migration must not use.", kMigrationNetworksPage)),
-    since_level(13, large(bandwidth_or_any(
-                        kCluster, "MigrationLinkSpeed",
-                        "The speed of each node's link, which its live migrations "
-                        "share in each direction. With 0, it is 1 GiB/s for modelled and "
-                        "simulated VMs, and any other VM migrates as fast as the machine "
-                        "can copy it.",
-                        kOwn, std::int64_t{1} << 40))),
-    since_level(14, number(kCluster, "MigrationMoveTimeout", kRW, 100, 86'400'000, 10'000, "ms",
-                           "The longest duration of the Move phase, in which the guest is paused. "
-                           "After that, the migration fails and the guest resumes on the source "
-                           "node.",
-                           kOwn)),
-    since_level(10, text(kCluster, "MigrationNetworkOrder", Format::kMultiSz, kRW, kTextLength,
-                         "The networks that live migration prefers, in order. The other networks "
-                         "follow in the order of their `Metric`.",
-                         kMigrationNetworksPage)),
-    since_level(13, number(kCluster, "MigrationSetupTime", kRW, 0, 600'000, 0, "ms",
-                           "The shortest duration of the Setup phase. It stands for the fixed "
-                           "costs of a real live migration.",
-                           kOwn)),
-    since_level(14, number(kCluster, "MigrationSetupTimeout", kRW, 100, 86'400'000, 30'000, "ms",
-                           "How much longer than `MigrationSetupTime` the Setup phase may last. "
-                           "After that, the migration fails.",
-                           kOwn)),
+    in_force(number(kCluster, "MigrateLikeWindows", kRW, 0, 1, 0, "switch",
+                    "If 1, a live migration needs a running VM, fails in Setup on an "
+                    "incompatible or full node, shows its group as Pending, and restarts "
+                    "the VM's uptime.",
+                    kOwn)),
+    in_force(text(kCluster, "MigrationExcludeNetworks", Format::kMultiSz, kRW, kTextLength,
+                  "The networks that live migration must not use.", kMigrationNetworksPage)),
+    in_force(
+        large(bandwidth_or_any(kCluster, "MigrationLinkSpeed",
+                               "The speed of each node's link, which its live migrations "
+                               "share in each direction. With 0, it is 1 GiB/s for modelled and "
+                               "simulated VMs, and any other VM migrates as fast as the machine "
+                               "can copy it.",
+                               kOwn, std::int64_t{1} << 40))),
+    in_force(number(kCluster, "MigrationMoveTimeout", kRW, 100, 86'400'000, 10'000, "ms",
+                    "The longest duration of the Move phase, in which the guest is paused. "
+                    "After that, the migration fails and the guest resumes on the source "
+                    "node.",
+                    kOwn)),
+    in_force(text(kCluster, "MigrationNetworkOrder", Format::kMultiSz, kRW, kTextLength,
+                  "The networks that live migration prefers, in order. The other networks "
+                  "follow in the order of their `Metric`.",
+                  kMigrationNetworksPage)),
+    in_force(number(kCluster, "MigrationSetupTime", kRW, 0, 600'000, 0, "ms",
+                    "The shortest duration of the Setup phase. It stands for the fixed "
+                    "costs of a real live migration.",
+                    kOwn)),
+    in_force(number(kCluster, "MigrationSetupTimeout", kRW, 100, 86'400'000, 30'000, "ms",
+                    "How much longer than `MigrationSetupTime` the Setup phase may last. "
+                    "After that, the migration fails.",
+                    kOwn)),
     number(kCluster, "MinimumNeverPreemptPriority", kRW, 0, 4999, 3000, "rank",
            "A VM is never preempted if the `Priority` of its group is at least this value.",
            kClusterPage, Effect::kInForce),
@@ -247,26 +240,26 @@ constexpr PropertySpec kClusterRows[] = {
                   "If 1, Windows may use IPsec between the nodes.", kClusterPage),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
-    since_level(13, number(kCluster, "PauseIsolatedVms", kRW, 0, 1, 0, "switch",
-                           "If 1, an isolated node pauses the clustered VMs that have a file on a "
-                           "Cluster Shared Volume.",
-                           kOwn)),
-    since_level(14, number(kCluster, "PauseVmsWithoutStorage", kRW, 0, 1, 0, "switch",
-                           "If 1, a node pauses its clustered VMs while storage does not answer "
-                           "it, and they are PausedCritical.",
-                           kOwn)),
-    for_scripts(number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
-                       "Options for the placement of VMs.", kClusterPage)),
-    for_scripts(number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
-                       "Which routes between subnets the cluster tries to use.", kClusterPage)),
-    since_level(6, text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
-                        "The site in which new VMs are placed. If the link between the sites "
-                        "fails, the preferred site keeps running.",
-                        kClusterPage)),
-    since_level(8, creation_only(text(kCluster, "Profile", Format::kSz, kRW, kNameLength,
-                                      "The set of default values: `fast`, or those of Windows "
-                                      "Server 2012R2, 2016, 2019, 2022 or 2025.",
-                                      kOwn))),
+    in_force(number(kCluster, "PauseIsolatedVms", kRW, 0, 1, 0, "switch",
+                    "If 1, an isolated node pauses the clustered VMs that have a file on a "
+                    "Cluster Shared Volume.",
+                    kOwn)),
+    in_force(number(kCluster, "PauseVmsWithoutStorage", kRW, 0, 1, 0, "switch",
+                    "If 1, a node pauses its clustered VMs while storage does not answer "
+                    "it, and they are PausedCritical.",
+                    kOwn)),
+    number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
+           "Options for the placement of VMs.", kClusterPage),
+    number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
+           "Which routes between subnets the cluster tries to use.", kClusterPage),
+    in_force(text(kCluster, "PreferredSite", Format::kSz, kRW, kNameLength,
+                  "The site in which new VMs are placed. If the link between the sites "
+                  "fails, the preferred site keeps running.",
+                  kClusterPage)),
+    creation_only(text(kCluster, "Profile", Format::kSz, kRW, kNameLength,
+                       "The set of default values: `fast`, or those of Windows "
+                       "Server 2012R2, 2016, 2019, 2022 or 2025.",
+                       kOwn)),
     number(kCluster, "QuarantineDuration", kRW, 0, kMax, 7200, "s",
            "How long a quarantined node is prevented from joining; 4294967295 means until the "
            "quarantine is cleared.",
@@ -283,17 +276,16 @@ constexpr PropertySpec kClusterRows[] = {
     ignored_because(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
                            "The minimum time that witness arbitration takes.", kClusterPage),
                     "the witness votes in Raft elections instead"),
-    since_level(13, creation_only(number(
-                        kCluster, "Realistic", kRW, 0, 2, 0, "code",
-                        "If 1, the defaults are those of [`--realistic`](realistic.md). A cluster "
-                        "of real processes turns 1 into 2, which selects their shorter times.",
-                        kOwn))),
-    since_level(13, number(kCluster, "RebootTime", kRW, 0, 86'400'000, 0, "ms",
-                           "How long a computer takes from being off until its node is Up.", kOwn)),
-    since_level(14, number(kCluster, "ReportDeadComputers", kRW, 0, 1, 1, "switch",
-                           "If 1, the supervisor tells the cluster at once when a computer has "
-                           "died. If 0, the cluster has to miss its heartbeats.",
-                           kOwn)),
+    creation_only(number(kCluster, "Realistic", kRW, 0, 2, 0, "code",
+                         "If 1, the defaults are those of [`--realistic`](realistic.md). A cluster "
+                         "of real processes turns 1 into 2, which selects their shorter times.",
+                         kOwn)),
+    in_force(number(kCluster, "RebootTime", kRW, 0, 86'400'000, 0, "ms",
+                    "How long a computer takes from being off until its node is Up.", kOwn)),
+    in_force(number(kCluster, "ReportDeadComputers", kRW, 0, 1, 1, "switch",
+                    "If 1, the supervisor tells the cluster at once when a computer has "
+                    "died. If 0, the cluster has to miss its heartbeats.",
+                    kOwn)),
     ignored_because(number(kCluster, "RequestReplyTimeout", kRW, 5, 1440, 60, "minutes",
                            "How long a cluster state update waits for replies from all nodes.",
                            "Cluster common properties (MsCS). The documented unit is minutes, but "
@@ -310,10 +302,10 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 1 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    since_level(13, number(kCluster, "RestartAlwaysWaits", kRW, 0, 1, 1, "switch",
-                           "If 1, `Restart-Computer` and `Start-ClusterNode` return only when the "
-                           "node is Up, and `Stop-Computer` when it is Down.",
-                           kOwn)),
+    in_force(number(kCluster, "RestartAlwaysWaits", kRW, 0, 1, 1, "switch",
+                    "If 1, `Restart-Computer` and `Start-ClusterNode` return only when the "
+                    "node is Up, and `Stop-Computer` when it is Down.",
+                    kOwn)),
     in_force(
         number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
                        "The memory that each node reserves for the host. With the value "
@@ -324,19 +316,19 @@ constexpr PropertySpec kClusterRows[] = {
                            "network route between two nodes.",
                            kClusterPage),
                     "only the last heartbeat of a route counts"),
-    since_level(12, number(kCluster, "S2DEnabled", kRW, 0, 1, 0, "switch",
-                           "If 1, the Cluster Shared Volumes are stored on the nodes' own disks by "
-                           "[Storage Spaces Direct](../how-to/storage-spaces-direct.md).",
-                           "Enable-ClusterStorageSpacesDirect (FailoverClusters)")),
-    since_level(13, number(kCluster, "S2DRepairTime", kRW, 0, 86'400, 30, "s",
-                           "How long the repair of a returning node's copies takes. Every five "
-                           "minutes of absence, up to one day, add the same time again.",
-                           kOwn)),
-    since_level(13, number(kCluster, "S2DStrictMaintenance", kRW, 0, 1, 0, "switch",
-                           "If 1, a drain is refused while a volume is degraded or being repaired. "
-                           "If 0, a repair ends at once when the maintenance of another node needs "
-                           "its copies.",
-                           kOwn)),
+    in_force(number(kCluster, "S2DEnabled", kRW, 0, 1, 0, "switch",
+                    "If 1, the Cluster Shared Volumes are stored on the nodes' own disks by "
+                    "[Storage Spaces Direct](../how-to/storage-spaces-direct.md).",
+                    "Enable-ClusterStorageSpacesDirect (FailoverClusters)")),
+    in_force(number(kCluster, "S2DRepairTime", kRW, 0, 86'400, 30, "s",
+                    "How long the repair of a returning node's copies takes. Every five "
+                    "minutes of absence, up to one day, add the same time again.",
+                    kOwn)),
+    in_force(number(kCluster, "S2DStrictMaintenance", kRW, 0, 1, 0, "switch",
+                    "If 1, a drain is refused while a volume is degraded or being repaired. "
+                    "If 0, a repair ends at once when the maintenance of another node needs "
+                    "its copies.",
+                    kOwn)),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The interval between heartbeats of nodes in the same subnet.", kClusterPage,
            Effect::kInForce),
@@ -346,32 +338,29 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    since_level(13, number(kCluster, "ScriptsOutliveComputer", kRW, 0, 1, 1, "switch",
-                           "If 1, a script that was sent to the gateway's own address keeps "
-                           "running when its computer goes off.",
-                           kOwn)),
-    for_scripts(number(kCluster, "SecurityLevel", kRW, 0, 2, 1, "code",
-                       "The protection of cluster messages: 0 none, 1 signed, 2 encrypted.",
-                       kClusterPage)),
-    for_scripts(number(kCluster, "SecurityLevelForStorage", kRW, 0, 2, 0, "code",
-                       "The protection of storage traffic: 0 none, 1 signed, 2 encrypted.",
-                       kClusterPage)),
-    since_level(13, number(kCluster, "SeparateClusterService", kRW, 0, 1, 0, "switch",
-                           "If 1, the cmdlets that stop and start the Cluster service leave the "
-                           "computer as it is. If 0, they turn the computer off and on.",
-                           kOwn)),
-    since_level(13, number(kCluster, "SeparateVmConfiguration", kRW, 0, 1, 0, "switch",
-                           "If 1, a VM's configuration resource can go offline, alone or with its "
-                           "group. Hyper-V then does not know the VM.",
-                           kOwn)),
+    in_force(number(kCluster, "ScriptsOutliveComputer", kRW, 0, 1, 1, "switch",
+                    "If 1, a script that was sent to the gateway's own address keeps "
+                    "running when its computer goes off.",
+                    kOwn)),
+    number(kCluster, "SecurityLevel", kRW, 0, 2, 1, "code",
+           "The protection of cluster messages: 0 none, 1 signed, 2 encrypted.", kClusterPage),
+    number(kCluster, "SecurityLevelForStorage", kRW, 0, 2, 0, "code",
+           "The protection of storage traffic: 0 none, 1 signed, 2 encrypted.", kClusterPage),
+    in_force(number(kCluster, "SeparateClusterService", kRW, 0, 1, 0, "switch",
+                    "If 1, the cmdlets that stop and start the Cluster service leave the "
+                    "computer as it is. If 0, they turn the computer off and on.",
+                    kOwn)),
+    in_force(number(kCluster, "SeparateVmConfiguration", kRW, 0, 1, 0, "switch",
+                    "If 1, a VM's configuration resource can go offline, alone or with its "
+                    "group. Hyper-V then does not know the VM.",
+                    kOwn)),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
-                               "In older releases of failsim, `Move-ClusterSharedVolume` stored "
-                               "the coordinator node in this property."),
+                               "The name of a coordinator node for the shared volumes."),
                     "each volume has its own OwnerNode"),
-    since_level(13, number(kCluster, "ShutdownProtectsQuorum", kRW, 0, 1, 1, "switch",
-                           "If 1, `Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to "
-                           "end the quorum.",
-                           kOwn)),
+    in_force(number(kCluster, "ShutdownProtectsQuorum", kRW, 0, 1, 1, "switch",
+                    "If 1, `Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to "
+                    "end the quorum.",
+                    kOwn)),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),
@@ -380,35 +369,33 @@ constexpr PropertySpec kClusterRows[] = {
                          kOwn)),
     creation_only(number(kCluster, "SiteLatency", kRW, 0, 100, 5, "ms",
                          "The one-way network latency between sites.", kOwn)),
-    for_scripts(script_list(kCluster, "SiteTexts",
-                            "The descriptions and locations of sites, each like `1.Location=TEXT`. "
-                            "The text has `%3B` for a semicolon and `%25` for a percent sign.",
-                            "Set-ClusterFaultDomain (FailoverClusters)"),
-                13),
-    since_level(13, number(kCluster, "StartFindsMemory", kRW, 0, 1, 1, "switch",
-                           "If 1, starting a VM on a full node moves the VM or preempts others. If "
-                           "0, only bringing its group online does so.",
-                           kOwn)),
-    for_scripts(number(kCluster, "UseClientAccessNetworksForSharedVolumes", kRW, 0, 2, 2, "code",
-                       "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
-                       "network is available.",
-                       "Get-Cluster (FailoverClusters)")),
-    since_level(13,
-                creation_only(number(kCluster, "ValuesLikeWindows", kRW, 0, 1, 0, "switch",
-                                     "If 1, the cluster has [the values of its profile's "
-                                     "release](windows-differences.md#the-values-of-a-release).",
-                                     kOwn))),
+    script_list(kCluster, "SiteTexts",
+                "The descriptions and locations of sites, each like `1.Location=TEXT`. "
+                "The text has `%3B` for a semicolon and `%25` for a percent sign.",
+                "Set-ClusterFaultDomain (FailoverClusters)"),
+    in_force(number(kCluster, "StartFindsMemory", kRW, 0, 1, 1, "switch",
+                    "If 1, starting a VM on a full node moves the VM or preempts others. If "
+                    "0, only bringing its group online does so.",
+                    kOwn)),
+    number(kCluster, "UseClientAccessNetworksForSharedVolumes", kRW, 0, 2, 2, "code",
+           "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
+           "network is available.",
+           "Get-Cluster (FailoverClusters)"),
+    creation_only(number(kCluster, "ValuesLikeWindows", kRW, 0, 1, 0, "switch",
+                         "If 1, the cluster has [the values of its profile's "
+                         "release](windows-differences.md#the-values-of-a-release).",
+                         kOwn)),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength,
                "The virtual hard disks that clients created, as JSON. To change one disk, use "
                "`failsim disk`."),
-    since_level(13, number(kCluster, "WindowsErrorRecords", kRW, 0, 1, 0, "switch",
-                           "If 1, the errors of the cluster and Hyper-V cmdlets have the IDs, "
-                           "categories and phrases of Windows. If 0, they name the cause.",
-                           kOwn)),
-    since_level(13, number(kCluster, "WindowsEventData", kRW, 0, 1, 0, "switch",
-                           "If 1, event log entries have their data in Windows' order, and the "
-                           "computer's full DNS name. If 0, they begin with the object's name.",
-                           kOwn)),
+    in_force(number(kCluster, "WindowsErrorRecords", kRW, 0, 1, 0, "switch",
+                    "If 1, the errors of the cluster and Hyper-V cmdlets have the IDs, "
+                    "categories and phrases of Windows. If 0, they name the cause.",
+                    kOwn)),
+    in_force(number(kCluster, "WindowsEventData", kRW, 0, 1, 0, "switch",
+                    "If 1, event log entries have their data in Windows' order, and the "
+                    "computer's full DNS name. If 0, they begin with the object's name.",
+                    kOwn)),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "The time limit for a write to the witness.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes", "The witness's current vote.",

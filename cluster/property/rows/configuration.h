@@ -18,16 +18,15 @@ constexpr PropertySpec name_of_object(ObjectKind kind) {
 
 constexpr PropertySpec member_list(ObjectKind kind, std::string_view name,
                                    std::string_view description, std::string_view source) {
-  return since_level(11, script_list(kind, name, description, source));
+  return in_force(script_list(kind, name, description, source));
 }
 
 constexpr PropertySpec kConfigurationRows[] = {
-    since_level(11, number(kRule, "Enabled", kRW, 0, 1, 1, "switch",
-                           "If 0, the rule has no effect.", kRulePage)),
+    in_force(number(kRule, "Enabled", kRW, 0, 1, 1, "switch", "If 0, the rule has no effect.",
+                    kRulePage)),
     member_list(kRule, "Groups", "The groups that the rule applies to.", kRulePage),
     name_of_object(kRule),
-    since_level(
-        11,
+    in_force(
         number(kRule, "RuleType", kRW, 1, 4, 2, "code",
                "Where the groups should run: 1 in the same site, 2 on the same node, 3 in "
                "different sites, 4 on different nodes. A rule of the type 2 acts like a name in "
@@ -39,31 +38,28 @@ constexpr PropertySpec kConfigurationRows[] = {
                 kRulePage),
 
     member_list(kSet, "Groups", "The groups in the set.", kSetPage),
-    since_level(
-        11,
+    in_force(
         number(kSet, "IsGlobal", kRW, 0, 1, 0, "switch",
                "If 1, every other group waits for those groups of the set that are to be online.",
                kSetPage)),
     name_of_object(kSet),
     member_list(kSet, "Providers",
                 "The sets that must be ready before the groups of this set start.", kSetPage),
-    since_level(
-        11, number(kSet, "StartupCount", kRW, 0, kMax, kMax, "groups",
-                   "How many groups must be online for the set to be ready; 4294967295 for all.",
-                   kSetPage)),
-    since_level(11,
-                number(kSet, "StartupDelay", kRW, 0, 86'400, 20, "s",
-                       "How long after its groups have come online the set is ready.", kSetPage)),
-    ignored_because(for_scripts(number(kSet, "StartupDelayTrigger", kRW, 1, 2, 1, "code",
-                                       "When `StartupDelay` begins on Windows: 1 when the groups "
-                                       "are pending, 2 when they are online.",
-                                       kSetPage)),
+    in_force(number(kSet, "StartupCount", kRW, 0, kMax, kMax, "groups",
+                    "How many groups must be online for the set to be ready; 4294967295 for all.",
+                    kSetPage)),
+    in_force(number(kSet, "StartupDelay", kRW, 0, 86'400, 20, "s",
+                    "How long after its groups have come online the set is ready.", kSetPage)),
+    ignored_because(number(kSet, "StartupDelayTrigger", kRW, 1, 2, 1, "code",
+                           "When `StartupDelay` begins on Windows: 1 when the groups "
+                           "are pending, 2 when they are online.",
+                           kSetPage),
                     "the delay always begins when the groups are online"),
 
     script_text(kFaultDomain, "Description", "A free-form description of the fault domain.",
                 kDomainPage),
-    for_scripts(number(kFaultDomain, "DomainType", kRW, 2, 3, 2, "code",
-                       "The type of the fault domain: 2 rack, 3 chassis.", kDomainPage)),
+    number(kFaultDomain, "DomainType", kRW, 2, 3, 2, "code",
+           "The type of the fault domain: 2 rack, 3 chassis.", kDomainPage),
     script_text(kFaultDomain, "Location", "A free-form location of the fault domain.", kDomainPage),
     name_of_object(kFaultDomain),
     script_text(kFaultDomain, "Parent", "The site or rack that the fault domain is in.",
@@ -75,8 +71,8 @@ constexpr PropertySpec kConfigurationRows[] = {
 
     disk_layout(kAvailableDisk),
     name_of_object(kAvailableDisk),
-    for_scripts(number(kAvailableDisk, "Size", kRW, 1, kMax, 102'400, "MB", "The size of the disk.",
-                       "Get-ClusterAvailableDisk (FailoverClusters)")),
+    number(kAvailableDisk, "Size", kRW, 1, kMax, 102'400, "MB", "The size of the disk.",
+           "Get-ClusterAvailableDisk (FailoverClusters)"),
 
     script_list(kSwitch, "Adapters",
                 "The settings of the node's virtual adapters, each as `NUMBER/NAME=VALUE`. The "
@@ -85,18 +81,17 @@ constexpr PropertySpec kConfigurationRows[] = {
                 "Add-VMNetworkAdapter (Hyper-V)"),
     script_switch(kSwitch, "AllowManagementOS", true,
                   "If 1, the node shares the adapters of an external switch.", kSwitchPage),
-    for_scripts(number(kSwitch, "BandwidthReservationMode", kRW, 0, 3, 2, "code",
-                       "How minimum bandwidths are given: 0 default, 1 weight, 2 absolute, 3 none.",
-                       kSwitchPage)),
-    for_scripts(number(kSwitch, "DefaultFlowMinimumBandwidthAbsolute", kRW, 0, kMax, 0, "bits/s",
-                       "The minimum bandwidth of adapters that have none of their own.",
-                       kSwitchPage)),
-    for_scripts(number(kSwitch, "DefaultFlowMinimumBandwidthWeight", kRW, 0, 100, 0, "weight",
-                       "The weight of adapters that have none of their own.", kSwitchPage)),
+    number(kSwitch, "BandwidthReservationMode", kRW, 0, 3, 2, "code",
+           "How minimum bandwidths are given: 0 default, 1 weight, 2 absolute, 3 none.",
+           kSwitchPage),
+    number(kSwitch, "DefaultFlowMinimumBandwidthAbsolute", kRW, 0, kMax, 0, "bits/s",
+           "The minimum bandwidth of adapters that have none of their own.", kSwitchPage),
+    number(kSwitch, "DefaultFlowMinimumBandwidthWeight", kRW, 0, 100, 0, "weight",
+           "The weight of adapters that have none of their own.", kSwitchPage),
     script_switch(kSwitch, "DefaultQueueVmmqEnabled", true,
                   "If 1, the default queue uses several hardware queues.", kSwitchPage),
-    for_scripts(number(kSwitch, "DefaultQueueVmmqQueuePairs", kRW, 1, kMax, 16, "pairs",
-                       "The number of hardware queues of the default queue.", kSwitchPage)),
+    number(kSwitch, "DefaultQueueVmmqQueuePairs", kRW, 1, kMax, 16, "pairs",
+           "The number of hardware queues of the default queue.", kSwitchPage),
     script_switch(kSwitch, "DefaultQueueVrssEnabled", true,
                   "If 1, the default queue uses virtual receive side scaling.", kSwitchPage),
     script_switch(kSwitch, "EmbeddedTeamingEnabled", false, "If 1, the switch teams its adapters.",
@@ -110,9 +105,8 @@ constexpr PropertySpec kConfigurationRows[] = {
     script_text(kSwitch, "Notes", "Free-form notes.", kSwitchPage),
     script_switch(kSwitch, "PacketDirectEnabled", false, "If 1, the switch uses PacketDirect.",
                   kSwitchPage),
-    since_level(11,
-                number(kSwitch, "SwitchType", kRW, 0, 2, 2, "code",
-                       "The type of the switch: 0 private, 1 internal, 2 external.", kSwitchPage)),
+    in_force(number(kSwitch, "SwitchType", kRW, 0, 2, 2, "code",
+                    "The type of the switch: 0 private, 1 internal, 2 external.", kSwitchPage)),
 };
 
 }  // namespace failsim::property_rows

@@ -59,10 +59,10 @@ constexpr PropertySpec kGroupRows[] = {
     text(kGroup, "PreferredOwners", Format::kMultiSz, kRW, kTextLength,
          "The nodes that are preferred for the group, in order.", "SetClusterGroupNodeList",
          Effect::kInForce),
-    since_level(6, text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
-                        "If none of the group's preferred owners can host the group, the cluster "
-                        "places the group in this site.",
-                        kGroupPage)),
+    in_force(text(kGroup, "PreferredSite", Format::kSz, kRW, kNameLength,
+                  "If none of the group's preferred owners can host the group, the cluster "
+                  "places the group in this site.",
+                  kGroupPage)),
     number(kGroup, "Priority", kRW, 0, 3000, 2000, "rank",
            "The priority for starting, draining and placing the group: 0 no automatic start, 1000 "
            "low, 2000 medium, 3000 high.",
@@ -74,10 +74,10 @@ constexpr PropertySpec kGroupRows[] = {
          Effect::kInForce),
     number(kGroup, "ResiliencyPeriod", kRW, 0, kMax, 0, "s",
            "How long the group stays on an isolated node.", kGroupPage),
-    for_scripts(number(kGroup, "RoleType", kRW, 3, 9999, 9999, "code",
-                       "The `GroupType` of a group without a VM, such as 100 for a file server. "
-                       "The value 9999 means unknown.",
-                       "CLUSGROUP_TYPE (clusapi.h)")),
+    number(kGroup, "RoleType", kRW, 3, 9999, 9999, "code",
+           "The `GroupType` of a group without a VM, such as 100 for a file server. "
+           "The value 9999 means unknown.",
+           "CLUSGROUP_TYPE (clusapi.h)"),
     text(kGroup, "SameNodeRules", Format::kMultiSz, kRW, kTextLength,
          "Groups that share one of these rule names are kept on the same node where possible. When "
          "one group is moved, the other groups with the same rule name follow.",

@@ -34,39 +34,30 @@ constexpr PropertySpec kNodeRows[] = {
     script_list(kNode, "Features",
                 "The Windows features that are installed besides those that every node has.",
                 "Install-WindowsFeature (ServerManager)"),
-    for_scripts(
-        script_list(
-            kNode, "HostObjects",
-            "The firewall rules, NAT networks and similar objects that scripts have configured, "
-            "each property as `KIND/NAME/PROPERTY=VALUE`. Names and values are percent-encoded. "
-            "This is a view of the computer's records.",
-            "New-NetNat (NetNat)"),
-        12),
+    script_list(
+        kNode, "HostObjects",
+        "The firewall rules, NAT networks and similar objects that scripts have configured, "
+        "each property as `KIND/NAME/PROPERTY=VALUE`. Names and values are percent-encoded. "
+        "This is a view of the computer's records.",
+        "New-NetNat (NetNat)"),
     script_list(kNode, "HotFixes",
                 "The installed updates, each as its ID, a space and the date. By default there is "
                 "one, KB9000000.",
                 "Get-HotFix"),
     script_text(kNode, "Location", "A free-form location of the node.",
                 "Set-ClusterFaultDomain (FailoverClusters)"),
-    for_scripts(
-        script_text(
-            kNode, "MacAddressMaximum",
-            "The last MAC address that is shown as the range for VMs; empty for the default.",
-            "Set-VMHost (Hyper-V)"),
-        12),
-    for_scripts(
-        script_text(
-            kNode, "MacAddressMinimum",
-            "The first MAC address that is shown as the range for VMs; empty for the default.",
-            "Set-VMHost (Hyper-V)"),
-        12),
+    script_text(kNode, "MacAddressMaximum",
+                "The last MAC address that is shown as the range for VMs; empty for the default.",
+                "Set-VMHost (Hyper-V)"),
+    script_text(kNode, "MacAddressMinimum",
+                "The first MAC address that is shown as the range for VMs; empty for the default.",
+                "Set-VMHost (Hyper-V)"),
     of_life(kNode, "MaximumStorageMigrations", 1, 1000, 2, "migrations",
             "The maximum number of simultaneous storage migrations on the node; further requests "
             "are rejected.",
             "Set-VMHost (Hyper-V)"),
-    for_scripts(number(kNode, "MigrationAuthenticationType", kRW, 0, 1, 1, "code",
-                       "How live migrations are authenticated: 0 CredSSP, 1 Kerberos.",
-                       "Set-VMHost (Hyper-V)")),
+    number(kNode, "MigrationAuthenticationType", kRW, 0, 1, 1, "code",
+           "How live migrations are authenticated: 0 CredSSP, 1 Kerberos.", "Set-VMHost (Hyper-V)"),
     bandwidth_or_any(
         kNode, "MigrationBandwidthLimit",
         "The total bandwidth for migrations from this node, or 0 for no limit. The migrations "
@@ -105,15 +96,15 @@ constexpr PropertySpec kNodeRows[] = {
         kNode, "Shares",
         "The file shares besides the administrative ones, each as its name, `=` and its path.",
         "New-SmbShare (SmbShare)"),
-    since_level(6, text(kNode, "Site", Format::kSz, kRO, kNameLength,
-                        "The site that the node is in.", kOwn)),
+    in_force(
+        text(kNode, "Site", Format::kSz, kRO, kNameLength, "The site that the node is in.", kOwn)),
     number(kNode, "StatusInformation", kRO, 0, 0x3F, 0, "bits",
            "Status flags of the node: 0x1 isolated, 0x2 quarantined, 0x4 drain in progress, 0x8 "
            "drain completed, 0x10 drain failed.",
            kNodePage, Effect::kInForce),
-    since_level(12, number(kNode, "StorageMaintenanceMode", kRW, 0, 1, 0, "switch",
-                           "If 1, the node's disks in Storage Spaces Direct are out of service.",
-                           "Enable-StorageMaintenanceMode (Storage)")),
+    in_force(number(kNode, "StorageMaintenanceMode", kRW, 0, 1, 0, "switch",
+                    "If 1, the node's disks in Storage Spaces Direct are out of service.",
+                    "Enable-StorageMaintenanceMode (Storage)")),
     text(kNode, "StoragePaths", Format::kMultiSz, kRW, kTextLength,
          "The directory trees that the node can access in addition to the Cluster Shared Volume.",
          kOwn, Effect::kInForce),

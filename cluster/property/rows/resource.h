@@ -10,7 +10,7 @@ constexpr PropertySpec probe_setting(std::string_view name, std::int64_t maximum
                                      std::string_view unit, std::string_view description) {
   PropertySpec spec = private_number({kIpAddress}, name, maximum, 0, unit, description);
   spec.source = "Public scripts that configure a load balancer for a cluster";
-  return for_scripts(spec);
+  return spec;
 }
 
 // A resource reports these private properties (cluster/state/resource_defaults.h).
@@ -27,7 +27,7 @@ constexpr PropertySpec reported_number(std::string_view type, std::string_view n
 constexpr PropertySpec kResourceRows[] = {
     private_text({kCloudWitness}, "AccountName", "The name of the storage account."),
     private_text({kIpAddress}, "Address", "The IPv4 address."),
-    for_scripts(private_text({kNetworkName}, "Aliases", "Further names, separated by commas.")),
+    private_text({kNetworkName}, "Aliases", "Further names, separated by commas."),
     private_text({kGenericApplication}, "CommandLine", "The command that starts the application."),
     reported_text(kNetworkName, "CreatingDC",
                   "The domain controller that is shown as the creator of the name's account."),
@@ -54,13 +54,12 @@ constexpr PropertySpec kResourceRows[] = {
     disk_layout(kResource),
     private_number({kPhysicalDisk}, "DiskRunChkDsk", 6, 0, "code",
                    "How the file system is checked before the disk is mounted."),
-    for_scripts(private_number({kPhysicalDisk}, "DiskSize", kMax, 102'400, "MB",
-                               "The size of the disk. This property is specific to failsim.")),
+    private_number({kPhysicalDisk}, "DiskSize", kMax, 102'400, "MB",
+                   "The size of the disk. This property is specific to failsim."),
     private_text({kNetworkName, kDistributedNetworkName}, "DnsName",
                  "The name in DNS, without the domain."),
-    for_scripts(read_only(private_text({kNetworkName, kDistributedNetworkName}, "DnsSuffix",
-                                       "The domain of the name.")),
-                12),
+    read_only(private_text({kNetworkName, kDistributedNetworkName}, "DnsSuffix",
+                           "The domain of the name.")),
     private_number({kIpAddress}, "EnableDhcp", 1, 0, "switch",
                    "If 1, the address comes from DHCP."),
     private_number({kIpAddress}, "EnableNetBIOS", 2, 1, "code",
@@ -92,8 +91,8 @@ constexpr PropertySpec kResourceRows[] = {
            "The interval between LooksAlive (basic) health checks. The value 4294967295 selects "
            "the resource type's default of 5000 ms.",
            kResourcePage, Effect::kInForce),
-    since_level(11, private_number({kPhysicalDisk}, "MaintenanceMode", 1, 0, "switch",
-                                   "If 1, the health checks of the disk are suspended.")),
+    in_force(private_number({kPhysicalDisk}, "MaintenanceMode", 1, 0, "switch",
+                            "If 1, the health checks of the disk are suspended.")),
     text(kResource, "Name", Format::kSz, kRO, kNameLength, "The name of the resource.",
          kResourcePage),
     on_windows(
@@ -124,10 +123,10 @@ constexpr PropertySpec kResourceRows[] = {
     number(kResource, "PersistentState", kRW, 0, 1, 0, "switch",
            "The state that an administrator last requested: 1 online, 0 offline.", kResourcePage,
            Effect::kInForce),
-    since_level(10, text(kResource, "PossibleOwners", Format::kMultiSz, kRW, kTextLength,
-                         "The nodes on which the resource may run; empty for all nodes. A group "
-                         "runs only on nodes that all of its resources allow.",
-                         "The function `AddClusterResourceNode`")),
+    in_force(text(kResource, "PossibleOwners", Format::kMultiSz, kRW, kTextLength,
+                  "The nodes on which the resource may run; empty for all nodes. A group "
+                  "runs only on nodes that all of its resources allow.",
+                  "The function `AddClusterResourceNode`")),
     probe_setting("ProbeFailureThreshold", kMax, "probes",
                   "How many probes of a load balancer may be missed before the address fails."),
     probe_setting("ProbePort", 65'535, "port",
@@ -138,8 +137,8 @@ constexpr PropertySpec kResourceRows[] = {
                    "If 1, offline addresses that the name depends on are registered in DNS too."),
     script_list(kResource, "RegistryCheckpoints", "The registry keys that move with the resource.",
                 "Add-ClusterCheckpoint (FailoverClusters)"),
-    for_scripts(private_number({kNetworkName}, "RemapPipeNames", 1, 0, "switch",
-                               "If 1, named pipes are remapped to the network name.")),
+    private_number({kNetworkName}, "RemapPipeNames", 1, 0, "switch",
+                   "If 1, named pipes are remapped to the network name."),
     number(kResource, "RestartAction", kRW, 0, 2, 2, "code",
            "What happens after the resource fails. With the value 0, the resource stays Failed. "
            "With the value 1, the resource restarts on the same node. With the value 2, the "
@@ -164,7 +163,7 @@ constexpr PropertySpec kResourceRows[] = {
         "has failed on every node, waits for `FailoverPeriod` at its failover limit, and is "
         "otherwise retried after an hour.",
         kResourcePage, Effect::kInForce),
-    for_scripts(private_text({kGenericScript}, "ScriptFilepath", "The path of the script.")),
+    private_text({kGenericScript}, "ScriptFilepath", "The path of the script."),
     ignored_because(
         number(kResource, "SeparateMonitor", kRW, 0, 1, 0, "switch",
                "If 1, the resource runs in its own resource monitor process.", kResourcePage),

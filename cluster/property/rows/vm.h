@@ -67,10 +67,10 @@ constexpr PropertySpec kVmRows[] = {
                 "The services and events that are monitored in the guest. While there are any, the "
                 "cmdlets set `CheckApplicationHealth` to 1.",
                 "Add-ClusterVMMonitoredItem (FailoverClusters)"),
-    since_level(7, number_or_none(kVm, "NextOfflineAction", 0, 3, "code",
-                                  "Overrides `OfflineAction` the next time that the VM is taken "
-                                  "offline. The value 4294967295 means no override.",
-                                  "CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION (MsCS)")),
+    in_force(number_or_none(kVm, "NextOfflineAction", 0, 3, "code",
+                            "Overrides `OfflineAction` the next time that the VM is taken "
+                            "offline. The value 4294967295 means no override.",
+                            "CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION (MsCS)")),
     number(kVm, "OfflineAction", kRW, 0, 3, 1, "code",
            "How the VM is stopped by 'failsim group offline', by preemption, or if it cannot leave "
            "a stopping node: 0 turn off, 1 save, "

@@ -7,9 +7,9 @@ namespace failsim::property_rows {
 
 constexpr PropertySpec kVolumeRows[] = {
     disk_layout(kVolume),
-    since_level(11, number(kVolume, "MaintenanceMode", kRW, 0, 1, 0, "switch",
-                           "If 1, the volume is Unavailable, so that its disk can be repaired.",
-                           "Suspend-ClusterResource (FailoverClusters)")),
+    in_force(number(kVolume, "MaintenanceMode", kRW, 0, 1, 0, "switch",
+                    "If 1, the volume is Unavailable, so that its disk can be repaired.",
+                    "Suspend-ClusterResource (FailoverClusters)")),
     text(kVolume, "OwnerNode", Format::kSz, kRO, kNameLength, "The coordinator node of the volume.",
          "Get-ClusterSharedVolume (FailoverClusters)"),
     of_life(kVolume, "PauseTime", 0, kMax, 500, "ms",
@@ -19,11 +19,11 @@ constexpr PropertySpec kVolumeRows[] = {
             "If 1, all nodes redirect their I/O through the coordinator node. Redirected I/O runs "
             "at half of the volume's `Speed`.",
             "Suspend-ClusterResource (FailoverClusters)"),
-    since_level(13, number(kVolume, "Resiliency", kRW, 0, 5, 0, "code",
-                           "How Storage Spaces Direct protects the volume: 0 Automatic (a mirror "
-                           "with up to three copies), 1 Simple, 2 TwoWayMirror, 3 ThreeWayMirror, "
-                           "4 SingleParity, 5 DualParity.",
-                           "New-Volume (Storage)")),
+    in_force(number(kVolume, "Resiliency", kRW, 0, 5, 0, "code",
+                    "How Storage Spaces Direct protects the volume: 0 Automatic (a mirror "
+                    "with up to three copies), 1 Simple, 2 TwoWayMirror, 3 ThreeWayMirror, "
+                    "4 SingleParity, 5 DualParity.",
+                    "New-Volume (Storage)")),
     of_life(kVolume, "Size", 0, kMax, 0, "MB",
             "The capacity of the volume, which stores disks, undo disks and saved states. The "
             "value 0 means no limit."),
@@ -33,9 +33,8 @@ constexpr PropertySpec kVolumeRows[] = {
            "The state of the volume: 0 Unavailable, 1 Paused, 2 Active, 3 ActiveRedirected, 4 "
            "ActiveVolumeRedirected.",
            "CLUSTER_SHARED_VOLUME_STATE (clusapi.h)"),
-    since_level(
-        7, text(kVolume, "UnreachableFrom", Format::kMultiSz, kRW, kTextLength,
-                "The nodes that have lost their direct connection to the volume's disk.", kOwn)),
+    in_force(text(kVolume, "UnreachableFrom", Format::kMultiSz, kRW, kTextLength,
+                  "The nodes that have lost their direct connection to the volume's disk.", kOwn)),
 };
 
 }  // namespace failsim::property_rows
