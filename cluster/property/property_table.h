@@ -16,8 +16,8 @@
 
 namespace failsim {
 
-// The value of the property ClusterFunctionalLevel, which is the same in every cluster.
-inline constexpr std::uint32_t kFunctionalLevel = 14;
+// The value of the property ClusterFunctionalLevel, which is the number of the store format.
+inline constexpr std::uint32_t kFunctionalLevel = 15;
 
 enum class ObjectKind : std::uint8_t {
   kVm,

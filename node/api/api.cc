@@ -5,7 +5,6 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
-#include "cluster/state/functional_level.h"
 #include "node/api/fault_requests.h"
 #include "node/api/openapi.h"
 #include "node/api/routes.h"
@@ -221,7 +220,6 @@ void Api::ask_any(const CallPtr& call, pb::Request request,
                   std::function<void(const pb::Reply&)> replied) {
   const auto id = parse_request_id(call->request.request_id);
   if (!id) return refuse(call, malformed_request_id());
-  if (const auto error = level_too_low(node_.state(), request)) return refuse(call, *error);
   if (injects_fault(request) && !accepts_faults(call)) return;
   request.set_client(client_of(node_.state(), {id->client + call->part, id->sequence}));
   request.set_sequence(id->sequence);

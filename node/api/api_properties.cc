@@ -8,7 +8,6 @@
 #include "cluster/apply/apply.h"
 #include "cluster/base/unicode.h"
 #include "cluster/property/clusprop.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/property_views.h"
@@ -128,7 +127,6 @@ void Api::put_property(const CallPtr& call) {
   if (!object) return refuse(call, unknown_kind());
   const auto spec = lookup(object->kind, property_name);
   if (!spec) return refuse(call, spec.error());
-  if (const auto error = level_too_low(node_.state(), *spec.value())) return refuse(call, *error);
   Result<pb::Request> request = model::set_property_request(*object, *spec.value(), text, expected);
   if (!request) return refuse(call, request.error());
   const auto value = decode_value(request.value().set_property().value());

@@ -186,8 +186,7 @@ void Api::write_records(const CallPtr& call, NodeId node, RecordEdit edit,
 void Api::set_viewed_property(const CallPtr& call, const pb::Request& request,
                               const std::function<void(const pb::Reply&)>& replied) {
   const pb::Request::SetProperty& wanted = request.set_property();
-  const records::PropertyView* view =
-      records::find_view(node_.state(), ObjectKind::kNode, wanted.name());
+  const records::PropertyView* view = records::view_named(wanted.name());
   const pb::Node* node = node_.state().find_node(wanted.object());
   if (view == nullptr || node == nullptr) return node_.ask(request, replied);
   const auto edit = [view, wanted](records::RecordSet& set) -> std::optional<Error> {

@@ -11,12 +11,14 @@
 #include <google/protobuf/util/json_util.h>
 
 #include "cluster/raft/checksum.h"
-#include "cluster/state/apply_version.h"
 
 namespace failsim::incident {
 namespace {
 
 namespace json = boost::json;
+
+// The file stores its format under the key "apply_version".
+constexpr int kEvidenceFormat = 14;
 
 // The names are in the order of their enumerations.
 constexpr std::array kNoteNames = {"began",  "described", "fired",    "healed",
@@ -195,7 +197,7 @@ std::string encode_evidence(const Evidence& evidence) {
     programs.push_back(encoded_program(program));
   const std::string state = encoded_state(evidence.state);
   return json::serialize(
-      json::object{{"apply_version", static_cast<int>(kNewestVersion)},
+      json::object{{"apply_version", kEvidenceFormat},
                    {"condition", kConditionNames.at(static_cast<std::size_t>(evidence.condition))},
                    {"now_ns", evidence.now_ns},
                    {"may_be_stale", evidence.may_be_stale},
@@ -212,7 +214,7 @@ std::string encode_evidence(const Evidence& evidence) {
 Result<Evidence> decode_evidence(std::string_view text) {
   try {
     const json::value object = json::parse(text);
-    if (object.at("apply_version").to_number<int>() <= static_cast<int>(kNewestVersion))
+    if (object.at("apply_version").to_number<int>() <= kEvidenceFormat)
       return decoded_evidence(object);
     return Error{Code::kInvalidData, "A newer release of failsim wrote this evidence.",
                  "Read it with that release."};

@@ -4,7 +4,6 @@
 #include <tuple>
 #include <utility>
 
-#include "cluster/state/functional_level.h"
 #include "cluster/state/outages.h"
 #include "node/base/time_text.h"
 #include "node/incident/phrases.h"
@@ -149,10 +148,6 @@ std::vector<std::string> limits_of(const Evidence& evidence, const History& hist
     notes.emplace_back("The account ends at the time when the cluster stopped.");
   if (evidence.may_be_stale)
     notes.emplace_back("A node that could not be read may know of later events.");
-  if (version_in_force(evidence.state) < ApplyVersion::kOutages) {
-    notes.emplace_back(
-        "This cluster records no outages below functional level 13. Run: failsim upgrade");
-  }
   if (history.horizon() != 0 && history.horizon() >= since_ns) {
     notes.push_back("The " + counted(history.events().front()->number() - 1, "event") + " before " +
                     node::rfc3339_utc(history.horizon()) +

@@ -6,7 +6,6 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/object_name.h"
 #include "cluster/vm/task_result.h"
@@ -239,9 +238,7 @@ Result<pb::Request> edit_list_request(const ClusterState& state, const ObjectNam
                                       const std::vector<std::string>& items) {
   const Result<std::string> text = joined_items(items);
   if (!text) return text.error();
-  std::optional<std::string> expected;
-  if (version_in_force(state) >= ApplyVersion::kConditionalWrites)
-    expected = to_text(state.property(object.kind, object.name, property));
+  const std::string expected = to_text(state.property(object.kind, object.name, property));
   return set_property_request(object, *find(object.kind, property), text.value(), expected);
 }
 

@@ -113,7 +113,8 @@ constexpr const Class* kClasses[] = {&kCluster,
 
 failsim::Value stored_value(const Snapshot& snapshot, const ObjectName& object,
                             std::string_view property) {
-  const records::PropertyView* view = records::find_view(snapshot.state, object.kind, property);
+  const records::PropertyView* view =
+      object.kind == ObjectKind::kNode ? records::view_named(property) : nullptr;
   if (view == nullptr || snapshot.computers == nullptr)
     return snapshot.state.property(object.kind, object.name, property);
   return failsim::Value::multi_sz(

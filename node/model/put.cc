@@ -4,7 +4,6 @@
 #include <charconv>
 
 #include "cluster/apply/apply.h"
-#include "cluster/state/functional_level.h"
 #include "node/model/wmi.h"
 
 namespace failsim::model {
@@ -68,9 +67,7 @@ bool has_value(const Property& property, const Object& object, std::vector<std::
 
 std::optional<Error> first_refusal(ClusterState state, const std::vector<pb::Request>& requests) {
   pb::Command command;
-  command.set_rules(static_cast<std::uint32_t>(version_in_force(state)));
   for (std::size_t i = 0; i < requests.size(); ++i) {
-    if (auto error = level_too_low(state, requests[i])) return error;
     *command.mutable_request() = requests[i];
     command.mutable_request()->set_client("(trial)");  // no client can have this name
     command.mutable_request()->set_sequence(i);
@@ -106,7 +103,6 @@ Result<Put> plan_put(const Object& object, const Input& wanted) {
     const Result<std::string> text = stored_text(to->type, wanted.texts(name));
     if (!text) return text.error();
     if (text.value() == to_text(read_stored(*object.snapshot, to->object, *to->spec))) continue;
-    if (auto error = level_too_low(object.state(), *to->spec)) return *error;
     Result<pb::Request> request = set_property_request(to->object, *to->spec, text.value());
     if (!request) return request.error();
     put.requests.push_back(request.take());

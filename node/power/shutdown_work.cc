@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "cluster/state/drain_status.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/votes.h"
 
 namespace failsim::node {
@@ -48,7 +47,7 @@ std::optional<pb::Request> ShutdownWork::request(const Member& member) const {
       return std::nullopt;
     request.mutable_stop_unclustered_vms()->set_node(member.self());
   }
-  return level_too_low(state, request) ? std::nullopt : std::optional(request);
+  return request;
 }
 
 // The drain may be one that an operator had begun.

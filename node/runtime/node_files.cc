@@ -65,7 +65,10 @@ Result<pb::Bootstrap> read_bootstrap(const std::string& path) {
   auto content = read_file("bootstrap file", path, next);
   if (!content) return content.error();
   pb::Bootstrap bootstrap;
-  const auto status = google::protobuf::util::JsonStringToMessage(content.take(), &bootstrap);
+  google::protobuf::util::JsonParseOptions options;
+  options.ignore_unknown_fields = true;  // A stored file may have fields that are now reserved.
+  const auto status =
+      google::protobuf::util::JsonStringToMessage(content.take(), &bootstrap, options);
   if (!status.ok()) return unusable("bootstrap file", path, status.ToString(), next);
   return bootstrap;
 }

@@ -22,7 +22,6 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/realistic.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/seeded.h"
 #include "tools/backend/client/registry.h"
@@ -102,7 +101,6 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, const Creation
   Random drawn(seed.value_or(0));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
-  bootstrap.set_functional_level(kProgramLevel);
   bootstrap.set_cluster_id(seed ? seeded_cluster_id(*seed) : random_id());
   bootstrap.set_cluster_name(description.name);
   bootstrap.set_recovery_epoch(1);
@@ -319,7 +317,9 @@ pb::Bootstrap bootstrap_for(const CreationOptions& options) {
 pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {
   pb::Bootstrap bootstrap;
   const std::string text = read_file(directory.bootstrap_file()).value_or("");
-  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap).ok()) return bootstrap;
+  google::protobuf::util::JsonParseOptions options;
+  options.ignore_unknown_fields = true;  // A stored file may have fields that are now reserved.
+  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap, options).ok()) return bootstrap;
   fail(Code::kInvalidData, directory.bootstrap_file().string() + " is missing or damaged.",
        "Restore it from a copy.");
 }

@@ -3,7 +3,6 @@
 #include "cluster/apply/apply.h"
 #include "cluster/base/incarnation.h"
 #include "cluster/raft/voters.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/vm/saved_state.h"
 #include "storage/volume.h"
@@ -17,7 +16,6 @@ InitialState with_all_nodes_up(const pb::Bootstrap& bootstrap, std::uint32_t ins
   for (const pb::Bootstrap::Node& node : bootstrap.nodes()) {
     pb::Command command;
     command.set_wall_time_ns(initial.wall_time_ns);
-    command.set_rules(static_cast<std::uint32_t>(version_in_force(initial.state)));
     pb::Command::NodeJoined& joined = *command.mutable_node_joined();
     joined.set_node(node.id());
     joined.set_store_id(node.store_id());

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "cluster/base/incarnation.h"
-#include "cluster/event/older_reasons.h"
 #include "cluster/event/reasons.h"
 #include "cluster/request/typed.h"
 #include "cluster/state/cluster_state.h"
@@ -294,8 +293,7 @@ void Checker::look_at_proposal(const Member& member, const pb::LogEntry& entry) 
   const auto tell_gaps = [&](NodeId of) {
     for (const history::Unheard& gap : hearing_.waiting(leader, of, patience_, now_())) tell(gap);
   };
-  const Why reason =
-      command->has_reason() ? command->reason() : reason_in_older_text(down.reason());
+  const Why& reason = command->reason();
   if (reason.code() == Why::HEARTBEATS_MISSED) {
     tell_gaps(down.node());
     tell(history::CalledSilent{leader, down.node()});

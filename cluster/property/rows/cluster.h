@@ -66,7 +66,7 @@ constexpr PropertySpec kClusterRows[] = {
            "`AntiAffinityClassNames`.",
            kClusterPage, Effect::kInForce),
     in_force(number(kCluster, "ClusterFunctionalLevel", kRO, 5, kMax, kFunctionalLevel, "level",
-                    "The functional level of the cluster. It never changes.",
+                    "The format version of the cluster database.",
                     "Get-Cluster (FailoverClusters). The level numbers are specific to failsim.")),
     number(kCluster, "ClusterGroupWaitDelay", kRW, 0, 3600, 5, "s",
            "How long a group waits for its previous owner node at a cold start of the cluster.",

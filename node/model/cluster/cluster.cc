@@ -1,7 +1,6 @@
 // The cluster itself.
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/votes.h"
 #include "node/model/classes.h"
 
@@ -80,7 +79,7 @@ constexpr Property kClusterProperties[] = {
      [](const Object& cluster) -> Value {
        const ClusterState& state = cluster.state();
        return state.has_windows_values() ? windows_release(state).functional_level
-                                         : functional_level(state);
+                                         : kFunctionalLevel;
      },
      "ClusterFunctionalLevel"},
     {{.json = "upgrade_version", .wmi = "ClusterUpgradeVersion", .cmdlet = "ClusterUpgradeVersion"},

@@ -5,7 +5,6 @@
 #include "cluster/base/subnet.h"
 #include "cluster/diagnosis/drain_report.h"
 #include "cluster/state/drain_status.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_state.h"
 #include "cluster/state/node_trouble.h"
@@ -91,7 +90,7 @@ Value node_instance_id(const Object& node) {
 }
 
 Value own_node_version(const Object& node) {
-  return (functional_level(node.state()) << 16) | windows_release(node.state()).build;
+  return (kFunctionalLevel << 16) | windows_release(node.state()).build;
 }
 
 Value windows_node_version(const Object& node) {

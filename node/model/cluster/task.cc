@@ -2,7 +2,6 @@
 #include <limits>
 
 #include "cluster/base/units.h"
-#include "cluster/event/older_reasons.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/vm/task_result.h"
@@ -65,10 +64,7 @@ constexpr Property kTaskProperties[] = {
      "The HRESULT that Windows would report, if the task is a migration that failed.",
      [](const Object& task) {
        if (!task.task->has_job() || task.task->error() == 0) return Value();
-       const pb::Task& row = *task.task;
-       return Value(migration_hresult(
-           row.error(), row.has_failed_for() ? row.failed_for()
-                                             : reason_of_older_migration(row.error_message())));
+       return Value(migration_hresult(task.task->error(), task.task->failed_for()));
      }},
 };
 constexpr std::string_view kTaskColumns[] = {"id",       "kind",   "object",

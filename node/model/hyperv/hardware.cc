@@ -196,11 +196,6 @@ const pb::Checkpoint* current_checkpoint(const Object& hardware) {
   return found == all.end() ? nullptr : &*found;
 }
 
-Value hardware_error(const Object& hardware) {
-  const Result<RowPtr<pb::Hardware>> read = hardware_of(hardware.state(), hardware.key);
-  return read ? Value() : read.error().message;
-}
-
 bool host_tracks_services(const Object& hardware) {
   return windows_release(hardware.state()).major < 10;
 }
@@ -358,9 +353,8 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
      embed_parts<guest_data_of>},
     {{.json = "error"},
      or_null(kText),
-     "Why the JSON that an older release stored is not valid. The other properties then do not "
-     "reflect that JSON.",
-     hardware_error},
+     "Always null, because the cluster stores only valid hardware.",
+     [](const Object&) { return Value(); }},
     {{.wmi = "InstanceID"},
      kText,
      "Identifies the settings.",
@@ -484,9 +478,7 @@ constexpr Association kHardwareAssociations[] = {
 
 Object hardware_object(const Class& type, const Snapshot& snapshot, const pb::Vm& vm) {
   Object object = {.type = &type, .snapshot = &snapshot, .key = vm.name(), .group = &vm};
-  Result<RowPtr<pb::Hardware>> hardware = hardware_of(snapshot.state, vm.name());
-  object.hardware =
-      hardware ? hardware.take() : shared_row(hardware_row(snapshot.state, vm.name()));
+  object.hardware = shared_hardware(snapshot.state, vm.name());
   return object;
 }
 

@@ -6,7 +6,6 @@
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/migration/progress.h"
 #include "cluster/request/form.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/outages.h"
@@ -392,10 +391,8 @@ Duration migration_elapsed(const Object& migration) {
 std::uint32_t migration_progress(const Object& migration) {
   const auto* transfer = transfer_of(migration);
   if (transfer == nullptr) return migration.task->progress();
-  const bool stores_share = version_in_force(migration.state()) >= ApplyVersion::kWitnesses;
   return std::max(migration.task->progress(),
-                  std::min(transfer->migration_progress(),
-                           stores_share ? kProgressWithAllMemory : kProgressAtMove));
+                  std::min(transfer->migration_progress(), kProgressWithAllMemory));
 }
 
 std::uint32_t migration_progress(const Snapshot& snapshot, const std::string& vm) {

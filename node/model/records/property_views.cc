@@ -4,7 +4,6 @@
 #include <map>
 
 #include "cluster/base/unicode.h"
-#include "cluster/state/functional_level.h"
 #include "node/model/records/field_value.h"
 
 namespace failsim::records {
@@ -98,12 +97,6 @@ void change_entries(RecordSet& set, const PropertyView& view, Entries before,
 
 }  // namespace
 
-const PropertyView* find_view(const ClusterState& state, ObjectKind kind,
-                              std::string_view property) {
-  if (kind != ObjectKind::kNode || functional_level(state) < kLevelWithRecords) return nullptr;
-  return view_named(property);
-}
-
 const PropertyView* view_named(std::string_view property) {
   const PropertyView* view = std::ranges::find(kPropertyViews, property, &PropertyView::property);
   return view == std::end(kPropertyViews) ? nullptr : view;
@@ -131,19 +124,13 @@ bool is_converted(const RecordSet& set) {
 
 void convert_properties(RecordSet& set, const ClusterState& state, const pb::Node& node) {
   if (is_converted(set)) return;
-  const bool is_final = functional_level(state) >= kLevelWithRecords;
-  // Each write of a property is an event, so this recognises a replica whose text is out of date.
-  const std::uint64_t event = state.cluster().last_event();
-  const Record* progress = set.stored(kConversion, "");
-  if (!is_final && progress != nullptr && event <= progress->number("event")) return;
   for (const PropertyView& view : kPropertyViews) {
+    // A stored journal may have followed an earlier text without being converted.
     const Entries before = kept_entries(set, kLastText, view);
     const Entries text = state.property(ObjectKind::kNode, node.name(), view.property).texts();
-    if (text == before) continue;
-    change_entries(set, view, before, text);
-    keep_entries(set, kLastText, view, text);
+    if (text != before) change_entries(set, view, before, text);
   }
-  set.put(kConversion, "", {{"is_final", is_final}, {"event", event}});
+  set.put(kConversion, "", {{"is_final", true}});
 }
 
 }  // namespace failsim::records

@@ -1,9 +1,9 @@
 // The node properties that are views of a computer's records, such as Features and HostObjects.
 //
-// Older releases, cluster files and simulated scenarios store these properties as replicated text.
-// A computer's records follow that text until they are first written at kLevelWithRecords. The
-// converted records and that write are one journal entry, so a crash cannot separate them. From
-// then on the records are authoritative, and the replicated text is ignored.
+// Cluster files and simulated scenarios store these properties as replicated text.
+// A computer's records follow that text until they are first written. The converted records and
+// that write are one journal entry, so a crash cannot separate them. From then on the records are
+// authoritative, and the replicated text is ignored.
 #pragma once
 
 #include "cluster/state/cluster_state.h"
@@ -11,13 +11,8 @@
 
 namespace failsim::records {
 
-inline constexpr std::uint32_t kLevelWithRecords = 13;
-
 // Returns null for any other node property.
 const PropertyView* view_named(std::string_view property);
-// Also returns null while older nodes may serve the text.
-const PropertyView* find_view(const ClusterState& state, ObjectKind kind,
-                              std::string_view property);
 
 Entries read_view(const RecordSet& set, const PropertyView& view);
 // Changes only the fields whose entries differ. An entry that fits no class is kept as it is.
@@ -27,7 +22,7 @@ Entries unconverted_entries(const RecordSet& set, const PropertyView& view);
 
 // Returns true if the replicated text no longer matters to the set.
 bool is_converted(const RecordSet& set);
-// Unless the set is converted, applies what has changed in the node's text since the last call.
+// Unless the set is converted, converts the node's text into records.
 void convert_properties(RecordSet& set, const ClusterState& state, const pb::Node& node);
 
 }  // namespace failsim::records

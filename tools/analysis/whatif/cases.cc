@@ -8,7 +8,6 @@
 #include "cluster/property/value_words.h"
 #include "cluster/raft/voters.h"
 #include "cluster/request/words.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/volumes.h"
 #include "cluster/state/votes.h"
@@ -17,8 +16,6 @@
 
 namespace failsim::whatif {
 namespace {
-
-constexpr std::uint32_t kLevelOfVolumes = 7;  // Older clusters cannot take a volume offline.
 
 // In the order of their names, which is not that of their numbers where there are sites.
 std::vector<NodeId> nodes_up(const ClusterState& state, const Names& names) {
@@ -194,7 +191,7 @@ std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKi
     }
   } else if (kind == CaseKind::kWitness && state.cluster().witness() != kNoNode) {
     cases.push_back({.kind = kind, .of = {"witness"}, .lacks_witness = true});
-  } else if (kind == CaseKind::kVolume && functional_level(state) >= kLevelOfVolumes) {
+  } else if (kind == CaseKind::kVolume) {
     for (const std::string& volume : volume_names(state)) {
       cases.push_back({.kind = kind, .of = {volume}, .volumes = {volume}});
     }

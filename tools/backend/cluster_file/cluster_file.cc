@@ -1,6 +1,5 @@
 #include "tools/backend/cluster_file/cluster_file.h"
 
-#include "cluster/state/functional_level.h"
 #include "tools/backend/cluster_file/contradictions.h"
 #include "tools/backend/cluster_file/dry_run.h"
 #include "tools/backend/cluster_file/file_reader.h"
@@ -13,7 +12,6 @@ namespace {
 pb::Bootstrap bootstrap_of(const ClusterFile& file) {
   pb::Bootstrap bootstrap;
   bootstrap.set_cluster_name(file.name);
-  bootstrap.set_functional_level(kProgramLevel);
   for (const std::uint64_t bytes : file.node_memory_bytes) {
     pb::Bootstrap::Node& node = *bootstrap.add_nodes();
     node.set_id(static_cast<NodeId>(bootstrap.nodes_size()));

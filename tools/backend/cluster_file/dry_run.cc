@@ -5,7 +5,6 @@
 
 #include "cluster/membership/connected_set.h"
 #include "cluster/state/balancing.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/links.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/needs.h"
@@ -316,7 +315,6 @@ void DryRun::forget_past() {
 Applied DryRun::perform(pb::Command command) {
   command.set_cluster_time_ns(now_);
   command.set_wall_time_ns(wall_time_ns_);
-  command.set_rules(static_cast<std::uint32_t>(version_in_force(state_)));
   ++index_;
   Applied applied = failsim::apply(state_, command, index_);
   for (const std::string& name : applied.vms) note(name);

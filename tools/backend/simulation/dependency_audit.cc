@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/state/functional_level.h"
 #include "tools/backend/simulation/world.h"
 
 namespace failsim::sim {
@@ -63,7 +62,7 @@ void DependencyAudit::sample() {
   const Member& leader = world_.member(leading);
   const ClusterState& state = leader.state();
   const Time now = world_.now();
-  if (state.ring() || version_in_force(state) < ApplyVersion::kOutages) return;
+  if (state.ring()) return;
   if (now - previous_.at < static_cast<Duration>(state.vms().size()) * kAuditPausePerVm) return;
   const raft::Raft& log = leader.log();
   const Progress before = std::exchange(

@@ -4,7 +4,6 @@
 
 #include "cluster/diagnosis/diagnosis.h"
 #include "cluster/event/event_record.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 #include "tools/backend/simulation/guest_runner.h"
@@ -133,8 +132,7 @@ void ProgressAudit::follow_intent(const ClusterState& state, const pb::EventReco
   if (is_starting(vm)) writer.boots.insert(vm.boot_id());
   if (is_change &&
       event_field(event, "to").named().value() == static_cast<int>(VmState::kRunning)) {
-    if (is_stopped && version_in_force(state) >= ApplyVersion::kWitnesses)
-      writer.stops.back().to = time + quantum_;
+    if (is_stopped) writer.stops.back().to = time + quantum_;
     return;
   }
   const bool is_waiting = vm.waits_for_room() || vm.left_failed();
@@ -178,7 +176,6 @@ void ProgressAudit::sample() {
   if (std::exchange(term_, term) != term || !commits) leads_since_ = now;
   if (now - leads_since_ < kTimeToReport) return;
   const ClusterState& state = world_.member(leader).state();
-  if (version_in_force(state) < ApplyVersion::kWitnesses) return;
   for (auto& [guest, writer] : writers_) {
     const bool is_late = !writer.is_idle && now - kShortestGap > writer.due;
     const bool is_well = !is_late && writer.gaps.empty() && writer.damaged_boot == 0;

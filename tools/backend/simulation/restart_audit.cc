@@ -4,7 +4,6 @@
 
 #include "cluster/event/event_record.h"
 #include "cluster/migration/migration_state.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/vm/task_result.h"
 #include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/world.h"
@@ -78,8 +77,7 @@ void RestartAudit::sample() {
   if (leader == kNoNode) return;
   const ClusterState& state = world_.member(leader).state();
   // After a forced quorum, the numbers of tasks and boots may be used a second time.
-  if (state.cluster().recovery_epoch() != world_.bootstrap().recovery_epoch() ||
-      version_in_force(state) < ApplyVersion::kWitnesses) {
+  if (state.cluster().recovery_epoch() != world_.bootstrap().recovery_epoch()) {
     return migrations_.clear();
   }
   std::erase_if(migrations_, [&](const auto& migration) {

@@ -9,7 +9,6 @@
 #include "cluster/event/event_table.h"
 #include "cluster/multicast.h"
 #include "cluster/property/clusprop.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
@@ -30,7 +29,6 @@ pb::Bootstrap World::bootstrap_of(const WorldConfig& config) {
   Random random(stream(config.seed, Purpose::kBootstrap));
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
-  bootstrap.set_functional_level(kProgramLevel);
   bootstrap.set_cluster_id(random.next());
   bootstrap.set_cluster_name("virtual");
   for (std::uint32_t place = 1; place <= config.nodes; ++place) {
@@ -171,7 +169,7 @@ void World::check_role_lease(const ClusterState& state, std::uint64_t event_numb
   // A forced quorum may have forked the history.
   if (owner.state().cluster().recovery_epoch() != state.cluster().recovery_epoch()) return;
   const pb::Vm* group = owner.state().group(event.object().substr(event.object().find('/') + 1));
-  if (group == nullptr || lease_kind_of(state, *group) != LeaseKind::kRoles) return;
+  if (group == nullptr || lease_kind_of(*group) != LeaseKind::kRoles) return;
   if (group->is_core() && !from->isolated()) return;
   const bool is_served = group->owner() == owner.self() &&
                          group->owner_incarnation() == owner.incarnation() &&

@@ -1,5 +1,5 @@
 // The commands `version` and `complete`.
-#include "cluster/state/functional_level.h"
+#include "cluster/property/property_table.h"
 #include "cluster/wire/frame.h"
 #include "storage/rocks_store.h"
 #include "tools/cli/build_commit.h"
@@ -9,7 +9,7 @@
 namespace failsim::cli {
 namespace {
 
-static_assert(kStoreFormat == kProgramLevel);
+static_assert(kStoreFormat == kFunctionalLevel);
 
 int show_version(Context& context, const Arguments&) {
   const json::object version = {{"version", FAILSIM_VERSION},

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "cluster/state/functional_level.h"
+#include "cluster/property/property_table.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
@@ -75,7 +75,7 @@ int upgrade(Context& context, const Arguments&) {
     upgraded.emplace_back(context.names().node(member));
   }
   if (!poll_until_true(client.limit(), [&] {
-        return cluster_setting(client, "ClusterFunctionalLevel") >= kProgramLevel;
+        return cluster_setting(client, "ClusterFunctionalLevel") >= kFunctionalLevel;
       })) {
     fail(Code::kTimeout,
          "Every member is running this version, but the leader has not received heartbeats from "
@@ -83,10 +83,10 @@ int upgrade(Context& context, const Arguments&) {
          "See what is missing: failsim explain quorum");
   }
   context.output().message("Every member is running this version; the functional level is " +
-                           std::to_string(kProgramLevel) + ".");
+                           std::to_string(kFunctionalLevel) + ".");
   if (context.json()) {
     context.output().data(
-        json::object{{"upgraded", upgraded}, {"functional_level", kProgramLevel}});
+        json::object{{"upgraded", upgraded}, {"functional_level", kFunctionalLevel}});
   }
   return 0;
 }

@@ -6,7 +6,6 @@
 
 #include "cluster/planner/explainer.h"
 #include "cluster/state/drain_status.h"
-#include "cluster/state/functional_level.h"
 #include "cluster/state/storage_spaces.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"
@@ -113,8 +112,7 @@ NightPlayer::Failure NightPlayer::drain(NodeId node) {
   if (drain_status(*state().node(node)) == DrainStatus::kCompleted) return std::nullopt;
   std::vector<std::string> left;
   for (const pb::Vm* group : state().groups_on(node)) {
-    if (keeps_node_in_use(state(), *group, version_in_force(state())))
-      left.push_back(group->name());
+    if (keeps_node_in_use(state(), *group)) left.push_back(group->name());
   }
   return {{"drain",
            fails + ", because " + history::counted(left.size(), "group") + " cannot leave it.",

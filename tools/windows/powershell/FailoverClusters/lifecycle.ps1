@@ -114,8 +114,8 @@ function Start-Cluster {
 
 function Update-ClusterFunctionalLevel {
     # .SYNOPSIS
-    # Checks that no node is Down, and returns the cluster. The cmdlet changes nothing, because the leader raises the
-    # functional level by itself.
+    # Checks that no node is Down, and returns the cluster. The cmdlet changes nothing, because the functional level
+    # is constant.
     [CmdletBinding(SupportsShouldProcess)]
     param([switch] $Force, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
     process {
