@@ -267,7 +267,7 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
         node,
         blame_.before(report->wall_time_ns(), history_.lease_length(start) / 2 + detection / 2));
   }
-  // Below functional level 14, an estimate begins only after the restart delay.
+  // An estimate may begin as late as the end of the restart delay.
   const auto delay =
       static_cast<Duration>(
           history_.value({ObjectKind::kResource, vm_resource(vm.name)}, "RestartDelay", start)

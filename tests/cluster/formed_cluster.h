@@ -5,7 +5,6 @@
 
 #include "cluster/base/ids.h"
 #include "cluster/proto/state.pb.h"
-#include "cluster/state/functional_level.h"
 
 namespace failsim {
 
@@ -13,7 +12,6 @@ namespace failsim {
 inline pb::Bootstrap formed_of(NodeId nodes, std::uint64_t memory_bytes) {
   pb::Bootstrap bootstrap;
   bootstrap.set_format(1);
-  bootstrap.set_functional_level(kProgramLevel);
   for (NodeId id = 1; id <= nodes; ++id) {
     pb::Bootstrap::Node& node = *bootstrap.add_nodes();
     node.set_id(id);

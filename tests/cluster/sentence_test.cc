@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/event/older_reasons.h"
+#include "cluster/event/reasons.h"
 #include "cluster/event/sentence_table.h"
 
 namespace failsim {
@@ -48,30 +48,24 @@ TEST(EventSentence, EveryRowUsesOnlyTheFieldsOfItsKindInAFittingFormat) {
   }
 }
 
-std::string older_clause(std::string_view stored) {
-  return reason_clause(reason_in_older_text(stored));
-}
-
-// The stored texts are written out here, because old databases contain them.
 TEST(EventSentence, StoredReasonsAreReworded) {
-  EXPECT_EQ(sentence_with("node-state", "node/HV01",
-                          {{"to", "Down"}, {"reason", "heard, but without a lease for 10000 ms"}}),
-            "HV01 is Down: it did not renew its lease for 10 s.");
-  EXPECT_EQ(older_clause("silent for 2500 ms"), "it missed its heartbeats for 2.5 s");
-  EXPECT_EQ(older_clause("cut off from HV02"), "it cannot reach HV02");
-  EXPECT_EQ(older_clause("its owner is gone, restarted in place"),
-            "the node has rejoined the cluster");
-  EXPECT_EQ(older_clause("HV02 is drained"), "HV02 is being drained");
-  EXPECT_EQ(older_clause("VM 'a' waits for room: no node that is Up may own it and has 65536 MiB "
-                         "of memory free."),
-            "no eligible node has 64 GiB of free memory");
+  EXPECT_EQ(reason_clause(why_after(Why::HEARTBEATS_MISSED, 2500 * kMillisecond)),
+            "it missed its heartbeats for 2.5 s");
+  EXPECT_EQ(reason_clause(why_at(Why::CUT_OFF, "HV02")), "it cannot reach HV02");
+  Why rejoined = why(Why::OWNER_GONE);
+  rejoined.set_is_in_place(true);
+  EXPECT_EQ(reason_clause(rejoined), "the node has rejoined the cluster");
+  EXPECT_EQ(reason_clause(why_at(Why::NODE_DRAINED, "HV02")), "HV02 is being drained");
+  Why full = why(Why::NO_FREE_MEMORY);
+  full.set_bytes(std::uint64_t{64} << 30);
+  EXPECT_EQ(reason_clause(full), "no eligible node has 64 GiB of free memory");
 }
 
 TEST(EventSentence, UsersTextStaysAsItIs) {
   EXPECT_EQ(sentence_with("property", "vm/{node}", {{"name", "Notes"}, {"value", "heard again {"}}),
             "The property Notes of VM {node} was set to 'heard again {'.");
   EXPECT_EQ(sentence_with("node-added", "node/hv01", {}), "hv01 was added to the cluster.");
-  EXPECT_EQ(older_clause("Athens went Down."), "Athens went Down");
+  EXPECT_EQ(reason_clause(in_words("Athens went Down.")), "Athens went Down");
 }
 
 TEST(EventSentence, AKindOfANewerReleaseIsNamed) {

@@ -117,7 +117,7 @@ Value migration_downtime_ms(const Object& migration) {
     downtime +=
         length_of(*open, migration.snapshot->now() + migration.state().cluster().passed_ns());
   }
-  // Jobs before functional level 13 have only the blackout that the target node measured.
+  // The downtime is at least the blackout that the target node measured.
   downtime = std::max<Duration>(downtime, job.statistics().downtime_ns());
   return downtime == 0 ? 0 : std::max<Duration>(1, downtime / kMillisecond);
 }
@@ -381,7 +381,7 @@ Duration migration_elapsed(const Object& migration) {
     return std::max<Duration>(
         0, (has_ended ? job.ended_wall_ns() : migration.snapshot->now()) - job.started_wall_ns());
   }
-  // The job is queued, or began before functional level 13.
+  // The job is queued, or has not recorded the Unix time of its start.
   if (job.started_ns() == 0) return 0;
   return (has_ended ? job.ended_ns() : migration.state().cluster().time_ns()) - job.started_ns();
 }

@@ -87,7 +87,7 @@ TEST_F(GuestWatchStory, AGuestThatFailsByItselfIsStartedAgainAfterItsRestartDela
   ASSERT_EQ(failover.assignments().size(), 1);
   EXPECT_EQ(failover.assignments(0).to(), 2u);
   EXPECT_EQ(failover.assignments(0).boot_id(), web().boot_id());
-  EXPECT_EQ(failover.reason(), "no luck");
+  EXPECT_EQ(stored_text(commands.at("plan/web").reason()), "no luck");
 }
 
 TEST_F(GuestWatchStory, OneThatFailedAsOftenAsItMayIsStartedElsewhere) {

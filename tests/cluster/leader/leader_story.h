@@ -42,7 +42,6 @@ class LeaderStory : public testing::Test {
   // ---- what is agreed ----
   Applied perform(pb::Command command) {
     command.set_cluster_time_ns(now);
-    command.set_rules(static_cast<std::uint32_t>(kNewestVersion));
     return apply(state, command, ++index);
   }
   // Owned by the node, 200 MiB, and its first start is under way.

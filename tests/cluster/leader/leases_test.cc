@@ -2,7 +2,6 @@
 #include "cluster/state/leases.h"
 
 #include "cluster/leader/lease_bound_watch.h"
-#include "cluster/state/functional_level.h"
 #include "tests/cluster/leader/leader_story.h"
 
 namespace failsim {
@@ -17,11 +16,6 @@ class Leases : public LeaderStory {
     write.set_name(name);
     write.set_value(encode_value(Value::dword(value)).take());
     ask(command);
-  }
-  void set_level(std::uint32_t level) {
-    pb::Cluster cluster = state.cluster();
-    cluster.set_functional_level(level);
-    state.put(std::move(cluster));
   }
   void pass(Duration time) {
     for (const Time end = now + time; now < end; now += kSecond) {
@@ -44,22 +38,14 @@ class Leases : public LeaderStory {
   LeaseBoundWatch roles{LeaseKind::kRoles};
 };
 
-TEST_F(Leases, TheRoleLeaseShortensOnlyOneWholeLeaseAfterAnUpgrade) {
-  set_level(12);
+TEST_F(Leases, TheRoleLeaseDoesNotIncludeTheIsolationPeriod) {
   set("ResiliencyDefaultPeriod", 240);
-  const Duration whole = state.lease_length();
-  EXPECT_EQ(leases.grantable(state, 2, process(2)).value().roles, whole);
-  set_level(kProgramLevel);
   EXPECT_EQ(leases.grantable(state, 2, process(2)).value().roles, detection);
-  pass(whole);
-  EXPECT_EQ(lease_bounds(state).roles, whole);
-  pass(3 * kSecond);
   EXPECT_EQ(lease_bounds(state).roles, detection);
-  EXPECT_EQ(lease_bounds(state).vms, whole);
+  EXPECT_EQ(lease_bounds(state).vms, state.lease_length());
 }
 
 TEST_F(Leases, AHigherThresholdRaisesTheRoleBoundAtOnce) {
-  set_level(kProgramLevel);
   set("ResiliencyDefaultPeriod", 240);
   set("SameSubnetThreshold", 40);
   const Duration longer = state.detection_time();

@@ -48,28 +48,7 @@ TEST_F(NodeWatchStory, ANodeThatAQuorumCallsSilentIsDownAndMayComeBack) {
   EXPECT_EQ(down.node(), 3u);
   EXPECT_EQ(down.incarnation(), process(3));
   EXPECT_FALSE(down.fenced());
-  EXPECT_EQ(down.reason(), "silent for 10000 ms");
-}
-
-TEST_F(NodeWatchStory, TheLevelRisesWhenTheLastNodeRunsTheNewerProgram) {
-  pb::Cluster older = state.cluster();
-  older.clear_functional_level();
-  state.put(older);
-  const PropertySpec& newer = *find(ObjectKind::kCluster, "CrossSiteDelay");
-  for (const NodeId node : {2u, 3u}) {
-    EXPECT_TRUE(decide().empty());
-    EXPECT_EQ(version_in_force(state), ApplyVersion::kMembership);
-    EXPECT_TRUE(level_too_low(state, newer));
-    pb::PeerMessage::Heartbeat heartbeat;
-    heartbeat.set_sequence(++beats);
-    heartbeat.set_view(kEverybody);
-    heartbeat.set_program_level(kProgramLevel + 1);  // the leader's own is the lowest
-    detector.heard(node, process(node), heartbeat, now);
-  }
-  perform(decide().at("level"));
-  EXPECT_EQ(version_in_force(state), kNewestVersion);
-  EXPECT_FALSE(level_too_low(state, newer));
-  EXPECT_TRUE(decide().empty());
+  EXPECT_EQ(stored_text(commands.at("node/node-3").reason()), "silent for 10000 ms");
 }
 
 TEST_F(NodeWatchStory, WhatIsOnItsWayIsNotProposedAgain) {
@@ -92,7 +71,7 @@ TEST_F(NodeWatchStory, TheEarsOfANodeThatIsDownDoNotCount) {
   beat(2, kNotNode3);
   const auto commands = decide();
   EXPECT_EQ(commands.count("node/node-3"), 1u) << "it has no lease";
-  EXPECT_EQ(commands.at("node/node-3").node_down().reason(),
+  EXPECT_EQ(stored_text(commands.at("node/node-3").reason()),
             "heard, but without a lease for 10000 ms");
 }
 
@@ -120,7 +99,7 @@ TEST_F(NodeWatchStory, ANodeThatIsHeardWithoutALeaseIsDownAfterADetectionTime) {
   }
   const auto commands = decide();
   ASSERT_EQ(commands.size(), 1u);
-  EXPECT_EQ(commands.at("node/node-3").node_down().reason(),
+  EXPECT_EQ(stored_text(commands.at("node/node-3").reason()),
             "heard, but without a lease for 10000 ms");
 }
 

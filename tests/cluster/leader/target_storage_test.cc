@@ -45,15 +45,6 @@ class ProbedTarget : public LeaderStory {
     reply.set_has_succeeded(has_succeeded);
     storage.take(kTarget, reply);
   }
-  void upgrade_is_under_way(std::uint32_t level_of_target) {
-    pb::Cluster cluster = state.cluster();
-    cluster.set_functional_level(13);
-    state.put(std::move(cluster));
-    pb::PeerMessage::Heartbeat heartbeat;
-    heartbeat.set_sequence(++beats);
-    heartbeat.set_program_level(level_of_target);
-    detector.heard(kTarget, process(kTarget), heartbeat, now);
-  }
 
   MigrationConductor conductor;
   TargetStorage storage;
@@ -81,14 +72,7 @@ TEST_F(ProbedTarget, ATargetThatDoesNotReplyIsNotSaidToLackStorage) {
   EXPECT_TRUE(decide().has_advance_migration());
 }
 
-TEST_F(ProbedTarget, AnOlderTargetIsNotAsked) {
-  upgrade_is_under_way(13);
-  EXPECT_TRUE(decide().has_advance_migration());
-  EXPECT_TRUE(asked.empty());
-}
-
-TEST_F(ProbedTarget, AnUpgradedTargetIsProbedBeforeTheLevelIsRaised) {
-  upgrade_is_under_way(14);
+TEST_F(ProbedTarget, ATargetWhoseProbesKeepFailingEndsTheMigration) {
   const Time end = now + kTargetStorageLimit;
   for (; now < end; now += kStorageProbeInterval) {
     ASSERT_TRUE(waits());

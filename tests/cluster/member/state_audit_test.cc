@@ -42,15 +42,15 @@ TEST(StateAudit, AReplicaThatDiffersStopsAndSaysAtWhichEntry) {
   EXPECT_TRUE(cluster.set("cluster", "", "Description", Value::sz("after")).has_value());
 }
 
-TEST(StateAudit, HashesThatIncludeTheWordingOfErrorsAreNotCompared) {
-  const ClusterState of_first_release;
+TEST(StateAudit, TheFirstCheckHasNothingToCompare) {
+  const ClusterState state;
   StateAudit audit(10);
   pb::Command::CheckState command;
-  EXPECT_TRUE(audit.check(command, 10, of_first_release));
-  EXPECT_EQ(audit.due(20)->check_state().former_index(), 0U);
+  command.set_former_hash(state.hash() + 1);
+  EXPECT_TRUE(audit.check(command, 10, state));
+  EXPECT_EQ(audit.due(20)->check_state().former_index(), 10U);
   command.set_former_index(10);
-  command.set_former_hash(of_first_release.hash() + 1);
-  EXPECT_TRUE(audit.check(command, 20, of_first_release));
+  EXPECT_FALSE(audit.check(command, 20, state));
 }
 
 }  // namespace

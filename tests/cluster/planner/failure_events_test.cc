@@ -78,18 +78,10 @@ TEST_F(FailureEvents, ADrainReportsTheVmThatItCannotMigrate) {
   EXPECT_EQ(values("vm"), Lines(2, "web"));
 }
 
-TEST_F(FailureEvents, AMistakenRequestOrAnOlderEntryWritesNoEvent) {
+TEST_F(FailureEvents, AMistakenRequestWritesNoEvent) {
   migrate("web", 1);
   migrate("web", 9);
   migrate("nothing", 2);
-  kill(3);
-  pb::Command old;
-  old.set_rules(static_cast<std::uint32_t>(ApplyVersion::kConditionalWrites));
-  old.mutable_request()->set_client("old");
-  old.mutable_request()->mutable_migrate()->set_vm("web");
-  old.mutable_request()->mutable_migrate()->set_target(3);
-  EXPECT_EQ(failsim::apply(state, old, 1000).reply->code(),
-            static_cast<std::uint32_t>(Code::kNodeNotAvailable));
   EXPECT_EQ(sentences(), Lines{});
 }
 

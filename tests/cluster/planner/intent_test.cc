@@ -266,18 +266,6 @@ TEST_F(Planning, AtAColdStartEachNodeStartsItsHighestPriorityFirst) {
   EXPECT_TRUE(is_starting(*state.vm("a")));
 }
 
-TEST_F(Planning, BelowLevel8ADrainStillEnds) {
-  pb::Cluster cluster = state.cluster();
-  cluster.set_functional_level(7);
-  state.put(cluster);
-  create("web", 1, 64);
-  unreachable = {2, 3, 4, 5};
-  pause(1, true);
-  settle();
-  EXPECT_EQ(drain_status(*state.node(1)), DrainStatus::kFailed);
-  EXPECT_TRUE(state.vm("web")->attempts().empty()) << "older nodes would not store them";
-}
-
 TEST_F(Planning, AGroupDoesNotFinishItsMoveWhileItsNodeIsIsolated) {
   const auto step = [this](pb::ResourceState to) {
     pb::Command command;

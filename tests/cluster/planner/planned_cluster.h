@@ -28,7 +28,6 @@ class PlannedCluster {
   // ---- commands and requests ----
   Applied perform(pb::Command command) {
     command.set_cluster_time_ns(now);
-    command.set_rules(static_cast<std::uint32_t>(version_in_force(state)));
     return apply(state, command, ++index_);
   }
   pb::Reply ask(const std::function<void(pb::Request&)>& fill) {

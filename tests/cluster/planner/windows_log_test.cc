@@ -48,7 +48,7 @@ class WindowsLog : public testing::Test, public PlannedCluster {
     pb::Command command;
     command.set_wall_time_ns(now_s * kSecond);
     command.mutable_last_seen()->set_wall_ns(last_seen_s * kSecond);
-    command.mutable_node_down()->set_reason("silent for 10000 ms");
+    *command.mutable_reason() = why_after(Why::HEARTBEATS_MISSED, 10 * kSecond);
     command.mutable_node_down()->set_node(node);
     command.mutable_node_down()->set_incarnation(state.node(node)->incarnation());
     perform(command);

@@ -28,11 +28,6 @@ class CoreGroups : public SmallCluster {
     request.mutable_pause_node()->set_drain(drains);
     ASSERT_EQ(code_of(request), Code::kOk);
   }
-  void set_level(std::uint32_t level) {
-    pb::Cluster cluster = state.cluster();
-    cluster.set_functional_level(level);
-    state.put(cluster);
-  }
   Code add_resource(const std::string& name, const std::string& group, const std::string& type) {
     pb::Request request;
     request.mutable_add_resource()->set_name(name);
@@ -90,31 +85,6 @@ TEST_F(CoreGroups, RefuseWhatWouldHaveNoEffect) {
   EXPECT_EQ(code_of(removal), Code::kCoreResource);
 }
 
-TEST_F(CoreGroups, AnUpgradeAdoptsAGroupOfThatName) {
-  pb::Bootstrap bootstrap = formed_of(1, kMebibyte);
-  bootstrap.set_functional_level(8);
-  state = ClusterState::born(bootstrap);
-  version = ApplyVersion::kPlanner;
-  pb::Command command;
-  command.mutable_node_joined()->set_node(1);
-  command.mutable_node_joined()->set_store_id(101);
-  command.mutable_node_joined()->set_incarnation(1);
-  perform(command);
-  pb::Request creation;
-  creation.mutable_create_group()->set_name("Cluster Group");
-  creation.mutable_create_group()->set_owner(1);
-  ASSERT_EQ(code_of(creation), Code::kOk);
-  ASSERT_EQ(add_resource("mine", "Cluster Group", ""), Code::kOk);
-  EXPECT_TRUE(state.core_groups().empty());
-
-  command.mutable_raise_level()->set_to(9);
-  perform(command);
-  EXPECT_TRUE(core().is_core());
-  EXPECT_EQ(state.resources_of("Cluster Group").size(), 3u);
-  EXPECT_EQ(state.count_groups_on(1), 0u);
-  EXPECT_EQ(ClusterState::from_rows(state.rows()).hash(), state.hash());
-}
-
 TEST_F(CoreGroups, AResourceHasOnlyThePrivatePropertiesOfItsType) {
   ASSERT_EQ(add_resource("second", "Cluster Group", "ip address"), Code::kOk);
   EXPECT_EQ(resource_named(state, "second").type, "IP Address");
@@ -137,8 +107,6 @@ TEST_F(CoreGroups, TheConfigurationOfAVmThatIsOffIsOnlineFromLevel9) {
   pb::Request failure;
   failure.mutable_fail_resource()->set_resource("Virtual Machine Configuration web");
   EXPECT_EQ(code_of(failure), Code::kResourceNotRunning);
-  set_level(8);
-  EXPECT_EQ(resource_state(state, "Virtual Machine Configuration web"), pb::RESOURCE_OFFLINE);
 }
 
 }  // namespace

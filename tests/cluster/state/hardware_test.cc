@@ -1,4 +1,4 @@
-// Requests for virtual hardware and disks, and the JSON in which older releases stored them.
+// Requests for virtual hardware and disks, and the JSON properties that show them.
 #include <gtest/gtest.h>
 
 #include "cluster/state/disks.h"
@@ -22,44 +22,24 @@ class Hardware : public CommandedCluster {
   Code set_json(const std::string& vm, const std::string& text) {
     return static_cast<Code>(set(ObjectKind::kVm, vm, "Hardware", text).code());
   }
-  void set_level(std::uint32_t level) {
-    pb::Cluster cluster = state.cluster();
-    cluster.set_functional_level(level);
-    state.put(std::move(cluster));
-  }
-  void raise_level() {
-    pb::Command command;
-    command.mutable_raise_level()->set_to(kProgramLevel);
-    perform(command);
-  }
 };
 
 TEST_F(Hardware, AConditionalWriteIsRefusedAfterAnotherChange) {
-  raise_level();
   const ObjectName node = {ObjectKind::kNode, "node-1"};
   const pb::Request first = model::edit_list_request(state, node, "Shares", {"a=C:"}).take();
   const pb::Request second = model::edit_list_request(state, node, "Shares", {"b=C:"}).take();
   EXPECT_EQ(ask(first).code(), 0u);
   EXPECT_EQ(static_cast<Code>(ask(second).code()), Code::kRevisionMismatch);
   EXPECT_EQ(to_text(state.property(node.kind, node.name, "Shares")), "a=C:");
-  set_level(11);
-  EXPECT_TRUE(level_too_low(state, second));
-  EXPECT_FALSE(level_too_low(state, model::edit_list_request(state, node, "Shares", {}).take()));
 }
 
-TEST_F(Hardware, NewSettingsAreRefusedAsAnOlderProgramRefusesThem) {
+TEST_F(Hardware, PassiveSettingsAppearInTheJson) {
   const std::string stored = R"({"Settings":"NumLockEnabled=True"})";
-  set_level(11);
-  expect_refused("vm set db --settings numlockenabled=true", Code::kInvalidParameter);
-  expect_refused("disk create D:/a.vhdx --size 8MiB --settings Label=a", Code::kInvalidParameter);
-  EXPECT_EQ(set_json("db", stored), Code::kInvalidData);
-  raise_level();
   run("vm set db --settings numlockenabled=true");
   EXPECT_EQ(json("db"), stored);
 }
 
 TEST_F(Hardware, DrivesAndChildrenFollowAMovedDisk) {
-  raise_level();
   run("disk create D:/a.vhdx --size 8MiB");
   run("disk create D:/child.vhdx --parent D:/a.vhdx");
   run("drive add db --path D:/a.vhdx");
@@ -71,7 +51,6 @@ TEST_F(Hardware, DrivesAndChildrenFollowAMovedDisk) {
 }
 
 TEST_F(Hardware, ForceDeletesOnlyADiskThatNothingHasOpen) {
-  raise_level();
   run("vm create up --memory 4MiB --disk D:/up.vhdx --disk-size 8MiB --start");
   expect_refused("disk delete D:/up.vhdx --force", Code::kSharingViolation);
   const std::string own = own_disk_path(*state.vm("db"));
@@ -213,23 +192,6 @@ TEST_F(Hardware, TheJsonPropertiesShowAndReplaceTheRows) {
     EXPECT_EQ(set_json("db", invalid), Code::kInvalidData) << invalid;
   }
   EXPECT_EQ(json("db"), text);
-}
-
-TEST_F(Hardware, RaisingTheLevelConvertsTheJsonAndKeepsWhatIsInvalid) {
-  set_level(9);
-  ASSERT_EQ(set_json("db", R"({"ProcessorCount":4,"Adapters":{"Slot":1,"Name":"b","Mac":null}})"),
-            Code::kOk);
-  ASSERT_EQ(set_json("web", "not JSON"), Code::kOk);
-  EXPECT_EQ(shown("hardware", "db", "processor_count"), "4");
-  EXPECT_TRUE(level_too_low(state, request_of("vm set db --processors 2")));
-  raise_level();
-  EXPECT_FALSE(state.is_set(ObjectKind::kVm, "db", "Hardware"));
-  EXPECT_EQ(shown("adapter", "db/1", "name"), "b");
-  EXPECT_EQ(json("web"), "not JSON");
-  EXPECT_NE(shown("hardware", "web", "error"), "");
-  expect_refused("adapter add web", Code::kInvalidData);
-  ASSERT_EQ(set_json("web", ""), Code::kOk);
-  run("adapter add web");
 }
 
 TEST_F(Hardware, TheDisksInTheSettingsOfANewClusterBecomeRows) {

@@ -15,7 +15,6 @@ class NodeTrouble : public SmallCluster {
     down.set_incarnation(state.node(node)->incarnation());
     down.set_fenced(fenced);
     down.set_left(left);
-    down.set_reason("as the test says");
     EXPECT_FALSE(perform(command).refused_by_guard);
   }
   bool join(NodeId node) {

@@ -72,18 +72,5 @@ TEST_F(OwnNames, PropertiesStoreTheCanonicalNames) {
   EXPECT_EQ(state.property(ObjectKind::kNode, "HV02", "Description").text(), "rack 7");
 }
 
-TEST_F(OwnNames, OlderLevelsAcceptOnlyTheNextDefaultName) {
-  pb::Cluster cluster = state.cluster();
-  cluster.set_functional_level(8);
-  state.put(cluster);
-  version = ApplyVersion::kPlanner;
-  EXPECT_TRUE(level_too_low(state, addition("HV03")).has_value());
-  EXPECT_TRUE(level_too_low(state, addition("node-3", "West")).has_value());
-  EXPECT_TRUE(level_too_low(state, addition("node-3", "", kMebibyte)).has_value());
-  EXPECT_EQ(level_too_low(state, addition("node-3")), std::nullopt);
-  EXPECT_EQ(add("HV03"), Code::kInvalidParameter);
-  EXPECT_EQ(add("node-3"), Code::kOk);
-}
-
 }  // namespace
 }  // namespace failsim

@@ -102,9 +102,6 @@ TEST_F(ByRules, AMigrationMayBeAskedForAsSoonAsMigrationStateIsZero) {
   ASSERT_FALSE(perform(complete).refused_by_guard);
   ASSERT_EQ(phase("web"), MigrationState::kNoMigration);
 
-  version = ApplyVersion::kFirstRelease;
-  EXPECT_EQ(static_cast<Code>(migrate("web", 3).code()), Code::kClusterBusy);
-  version = kNewestVersion;
   const pb::Reply second = migrate("web", 3);
   ASSERT_EQ(second.code(), 0u) << second.message();
   EXPECT_EQ(job_state(second.task()), JobState::kNew) << "the first has not come to its end";
@@ -156,13 +153,12 @@ TEST_F(ByRules, ANameIsOneWhateverTheCaseOfItsLetters) {
   EXPECT_TRUE(state.vms().empty());
 }
 
-// A store of that time may have both.
+// A converted store may have both.
 TEST_F(ByRules, NamesThatDifferInCaseAreEachReachedByTheirOwnSpelling) {
-  version = ApplyVersion::kFirstRelease;
   EXPECT_EQ(create("web").code(), 0u);
-  EXPECT_EQ(create("WEB").code(), 0u);
-  EXPECT_EQ(create("events").code(), static_cast<std::uint32_t>(Code::kInvalidParameter));
-  version = kNewestVersion;
+  pb::Vm twin = *state.vm("web");
+  twin.set_name("WEB");
+  state.put(twin);
   pb::Request request;
   request.mutable_delete_vm()->set_vm("WEB");
   EXPECT_EQ(ask(request).code(), 0u);

@@ -31,7 +31,6 @@ class SmallCluster : public testing::Test {
 
   Applied perform(pb::Command command) {
     command.set_cluster_time_ns(now);
-    command.set_rules(static_cast<std::uint32_t>(version));
     return apply(state, command, ++index);
   }
   pb::Reply ask(pb::Request request) {
@@ -158,7 +157,6 @@ class SmallCluster : public testing::Test {
   }
 
   ClusterState state;
-  ApplyVersion version = kNewestVersion;
   Index index = 0;
   Duration now = kSecond;
 };

@@ -10,12 +10,8 @@ namespace {
 
 class StorageSpaces : public CommandedCluster {
  protected:
-  void form(NodeId nodes, const std::string& resiliency = "0",
-            std::uint32_t level = kProgramLevel) {
-    pb::Bootstrap bootstrap = formed_of(nodes, 1000 * kMebibyte);
-    bootstrap.set_functional_level(level);
-    state = ClusterState::born(bootstrap);
-    version = version_in_force(state);
+  void form(NodeId nodes, const std::string& resiliency = "0") {
+    state = ClusterState::born(formed_of(nodes, 1000 * kMebibyte));
     set(ObjectKind::kCluster, "", "S2DEnabled", "1");
     for (NodeId id = 1; id <= nodes; ++id) join(id);
     if (resiliency != "0") set(ObjectKind::kVolume, "Volume1", "Resiliency", resiliency);
@@ -171,14 +167,6 @@ TEST_F(StorageSpaces, DisablingThePoolReturnsTheVolume) {
   lose(3);
   set(ObjectKind::kCluster, "", "S2DEnabled", "0");
   EXPECT_TRUE(is_online());
-}
-
-TEST_F(StorageSpaces, EntriesOfOlderReleasesWriteNoRow) {
-  form(3, "0", 12);
-  lose(2);
-  lose(3);
-  EXPECT_TRUE(state.volumes().empty());
-  EXPECT_EQ(health(), "Degraded");
 }
 
 TEST_F(StorageSpaces, TheVolumeRecoversFromAnyHistory) {

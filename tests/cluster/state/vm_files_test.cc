@@ -142,19 +142,5 @@ TEST_F(VmFiles, APinnedVmFailsOverOnceItsLocalDiskIsDetached) {
   EXPECT_NE(web().owner(), 1U);
 }
 
-TEST_F(VmFiles, OnlyTheOwnVolumeCountsBelowLevel13) {
-  pb::Cluster cluster = state.cluster();
-  cluster.set_functional_level(12);
-  state.put(cluster);
-  ASSERT_EQ(attach(on("data", "logs.vhdx")), Code::kOk);
-  lose("data");
-  EXPECT_FALSE(is_held_still(state, web()));
-  EXPECT_EQ(checkpoint(), Code::kOk);
-  pb::Command raise;
-  raise.mutable_raise_level()->set_to(13);
-  EXPECT_TRUE(perform(raise).vms.contains("web"));
-  EXPECT_TRUE(is_held_still(state, web()));
-}
-
 }  // namespace
 }  // namespace failsim

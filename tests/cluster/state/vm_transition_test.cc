@@ -66,14 +66,5 @@ TEST_F(VmTransitions, VolumesAreRowsLikeAnyOther) {
   EXPECT_EQ(copy.hash(), state.hash());
 }
 
-TEST_F(VmTransitions, BeforeLevel7ANewerProgramRefusesWhatAnOlderOneDoesNotKnow) {
-  version = ApplyVersion::kTopology;
-  pb::Request request;
-  request.mutable_hang_guest()->set_vm("web");
-  EXPECT_EQ(ask(request).message(), ask(pb::Request()).message());
-  EXPECT_FALSE(web().is_hung());
-  EXPECT_EQ(begin(VmMethod::kForceShutdown).message(), "There is no method 7.");
-}
-
 }  // namespace
 }  // namespace failsim

@@ -1,6 +1,5 @@
 #include "node/api/api.h"
 
-#include "cluster/state/functional_level.h"
 #include "tests/node/api/asked_api.h"
 
 namespace failsim::node {
@@ -79,10 +78,6 @@ TEST_F(ApiTest, AMalformedRequestIsNeverAsked) {
 }
 
 TEST_F(ApiTest, EveryMethodOfTheStateDiagramHasItsPath) {
-  EXPECT_EQ(send("POST", "/v1/vms/web/force-shutdown"), 409u) << "an older member does not know it";
-  pb::Cluster upgraded = node_.cluster.cluster();
-  upgraded.set_functional_level(kProgramLevel);
-  node_.cluster.put(upgraded);
   EXPECT_EQ(send("POST", "/v1/vms/web/cut-short"), 404u);
   for (std::size_t i = 0; is_asked_for(static_cast<VmMethod>(i)); ++i) {
     const auto method = static_cast<VmMethod>(i);

@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "cluster/event/older_reasons.h"
+#include "cluster/event/reasons.h"
 #include "cluster/windows_log/migration_code.h"
 #include "node/api/cluster_log/log_writer.h"
 #include "tests/cluster/planner/planned_cluster.h"
@@ -85,14 +85,10 @@ TEST(ClusterLogWriter, DropsOldEntriesAndShiftsTheOthers) {
 }
 
 TEST(MigrationHresult, IsASocketErrorOnlyIfTheTransportFailed) {
-  EXPECT_EQ(migration_hresult(995, reason_of_older_migration("the connection was reset")),
-            0x80072746);
-  EXPECT_EQ(migration_hresult(
-                995, reason_of_older_migration("connecting to the data port of node-2 failed")),
-            0x8007274C);
-  EXPECT_EQ(migration_hresult(995, reason_of_older_migration("the guest crashed")), 0x800703E3);
-  EXPECT_EQ(migration_hresult(1450, reason_of_older_migration("'the connection' needs 1 GiB")),
-            0x800705AA);
+  EXPECT_EQ(migration_hresult(995, Why::CONNECTION_RESET), 0x80072746);
+  EXPECT_EQ(migration_hresult(995, Why::CONNECTION_TIMED_OUT), 0x8007274C);
+  EXPECT_EQ(migration_hresult(995, Why::OTHER), 0x800703E3);
+  EXPECT_EQ(migration_hresult(1450, Why::OTHER), 0x800705AA);
 }
 
 }  // namespace

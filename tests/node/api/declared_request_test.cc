@@ -3,7 +3,6 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "cluster/state/functional_level.h"
 #include "tests/cluster/request/drawn.h"
 #include "tests/node/api/asked_api.h"
 #include "tools/backend/client/request_call.h"
@@ -22,9 +21,6 @@ class DeclaredRequests : public ApiTest {
 };
 
 TEST_F(DeclaredRequests, ArriveAsTheyWereMade) {
-  pb::Cluster upgraded = node_.cluster.cluster();
-  upgraded.set_functional_level(kProgramLevel);
-  node_.cluster.put(upgraded);
   const request::Names names = {request::node_named, [](const std::string&) { return TaskId{7}; }};
   Random random(2);
   for (const request::Form& form : request::forms()) {

@@ -179,17 +179,15 @@ TEST_F(Render, ProgressNeverFallsAsTheOwnerChanges) {
   };
   for (const std::uint32_t percent : {0u, 40u, 99u}) {
     source->set_migration_progress(percent);
-    expect_no_fall(kProgressInTransfer, source);
+    expect_no_fall(0, source);
   }
   source->set_migration_progress(100);
-  expect_no_fall(kProgressInTransfer, source);
-  expect_no_fall(kProgressAtMove, source);
-  expect_no_fall(kProgressAtComplete, source);
+  expect_no_fall(0, source);
+  expect_no_fall(kProgressWithAllMemory, source);
   Live target = live();
   target->set_has_transfer(false);
   target->set_migration_progress(0);
-  expect_no_fall(kProgressAtComplete, target);
-  expect_no_fall(kProgressWithAllPages, target);
+  expect_no_fall(kProgressWithAllMemory, target);
   task_.set_complete(true);
   task_.set_progress(100);
   EXPECT_EQ(progress(target), 100u);

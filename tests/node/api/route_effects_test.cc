@@ -5,7 +5,6 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/request/form.h"
-#include "cluster/state/functional_level.h"
 #include "node/api/fault_requests.h"
 #include "node/page/control_routes.h"
 #include "tests/node/api/asked_api.h"
@@ -60,9 +59,6 @@ TEST_F(ApiTest, NoRouteDoesMoreThanItDeclares) {
   outside.changed = [] {};
   switchboard.set_place(1, {1, 2});
   node_.faults = std::make_unique<FaultDesk>(1, 1, switchboard, std::move(outside));
-  pb::Cluster cluster = node_.cluster.cluster();
-  cluster.set_functional_level(kProgramLevel);
-  node_.cluster.put(cluster);
   node_.is_silent = true;
 
   std::set<RouteEffect> observed_effects;

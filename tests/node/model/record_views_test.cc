@@ -17,13 +17,8 @@ class RecordViews : public testing::Test {
     bootstrap.add_nodes()->set_id(1);
     state_ = ClusterState::born(bootstrap);
   }
-  // Writes the text as a node of this functional level does.
-  void set_text(std::string_view property, const Entries& entries, std::uint32_t level = 12) {
+  void set_text(std::string_view property, const Entries& entries) {
     state_.put_property(ObjectKind::kNode, "node-1", property, Value::multi_sz(entries));
-    pb::Cluster cluster = state_.cluster();
-    cluster.set_functional_level(level);
-    cluster.set_last_event(cluster.last_event() + 1);
-    state_.put(cluster);
   }
   void convert(const ClusterState& state) { convert_properties(set_, state, *state.node(1)); }
   Entries shown(std::string_view property) const { return read_view(set_, *view_named(property)); }
@@ -58,22 +53,13 @@ TEST_F(RecordViews, OldTextBecomesTypedRecordsAndReadsBackWhole) {
   EXPECT_EQ(shown("Shares"), texts.at("Shares"));
 }
 
-TEST_F(RecordViews, ARollingUpgradeKeepsTheWritesOfOldAndNewNodes) {
-  set_text("Features", {"DNS", "DHCP"});
-  const ClusterState outdated = state_;
+TEST_F(RecordViews, TheTextIsIgnoredOnceItIsConverted) {
+  set_text("Features", {"DNS"});
   convert(state_);
   ASSERT_FALSE(apply_batch(set_, {{find_record_class("AddedFeature"), "BitLocker"}}));
-  set_text("Features", {"DNS", "Web-Server"});
+  set_text("Features", {"Web-Server"});
   convert(state_);
-  convert(outdated);
-  const Entries merged = {"DNS", "BitLocker", "Web-Server"};
-  EXPECT_EQ(shown("Features"), merged);
-
-  set_text("Shares", {}, kLevelWithRecords);
-  convert(state_);
-  set_text("Features", {}, kLevelWithRecords);
-  convert(state_);
-  EXPECT_EQ(shown("Features"), merged);
+  EXPECT_EQ(shown("Features"), (Entries{"DNS", "BitLocker"}));
 }
 
 TEST_F(RecordViews, TheExamplesCanBeCopiedThroughTheViews) {

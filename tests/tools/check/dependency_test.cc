@@ -6,7 +6,6 @@
 
 #include <gtest/gtest.h>
 
-#include "cluster/state/functional_level.h"
 #include "cluster/vm/vm_state.h"
 
 namespace failsim::invariants {
@@ -16,7 +15,6 @@ class IgnoredLoss : public testing::Test {
  protected:
   IgnoredLoss() {
     pb::Bootstrap bootstrap;
-    bootstrap.set_functional_level(kProgramLevel);
     for (NodeId id = 1; id <= 3; ++id) bootstrap.add_nodes()->set_id(id);
     state_ = ClusterState::born(bootstrap);
     for (NodeId id = 1; id <= 3; ++id) {

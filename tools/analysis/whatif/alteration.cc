@@ -274,7 +274,6 @@ Refused Alteration::set_node_memory(NodeId id, const std::string& text) {
     return Error{Code::kNoSystemResources, "The node has " + show_size(in_use) + " in use.",
                  "Give the node at least that much memory."};
   }
-  // Clusters of older functional levels have no request for this.
   pb::Node resized = node;
   resized.set_memory_bytes(bytes.value());
   cluster_.edit([&](ClusterState& rows) { rows.put(std::move(resized)); });

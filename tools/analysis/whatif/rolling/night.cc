@@ -134,7 +134,6 @@ NightPlayer::Failure NightPlayer::reboot(NodeId node, Duration time) {
   if (std::ranges::any_of(state().groups_on(node), &pb::Vm::is_unclustered)) {
     pb::Request request;
     request.mutable_stop_unclustered_vms()->set_node(node);
-    // An older functional level has no stop actions, so its VMs just end with the node.
     if (!run_.ask(request)) wait_until([&] { return state().node(node)->vm_stop_task() == 0; });
   }
   run_.stop(node);
