@@ -224,12 +224,11 @@ TEST_F(Render, ATaskHasAResultOnceItIsComplete) {
 TEST_F(Render, AChangeOfOwnerHasTheNumberOfItsReason) {
   pb::EventRecord event;
   event.set_kind("owner");
-  pb::EventRecord::Field& reason = *event.add_fields();
-  reason.set_name("reason");
-  reason.set_text("live migration");
+  pb::Reason& reason = *event.mutable_context()->mutable_reason();
+  reason.set_code(pb::Reason::LIVE_MIGRATION);
   EXPECT_EQ(render::event(event, {}).at("state_change_reason"),
             json::parse(R"({"value":1,"name":"Move"})"));
-  reason.set_text("its owner is gone");
+  reason.set_code(pb::Reason::OWNER_GONE);
   EXPECT_EQ(render::event(event, {}).at("state_change_reason"),
             json::parse(R"({"value":2,"name":"Failover"})"));
 }

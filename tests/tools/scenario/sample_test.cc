@@ -80,11 +80,12 @@ TEST_F(PolledSample, ASavedGuestDoesNotExecute) {
 }
 
 pb::EventRecord change_of_web(const char* kind, const char* from, const char* to,
-                              const char* reason = "") {
+                              pb::Reason::Code reason = pb::Reason::OTHER) {
   pb::EventRecord event;
   event.set_kind(kind);
   event.set_object("vm/web");
-  for (const auto& [name, text] : {std::pair("from", from), {"to", to}, {"reason", reason}}) {
+  event.mutable_context()->mutable_reason()->set_code(reason);
+  for (const auto& [name, text] : {std::pair("from", from), {"to", to}}) {
     pb::EventRecord::Field& field = *event.add_fields();
     field.set_name(name);
     field.set_text(text);
@@ -105,8 +106,10 @@ TEST(PastValuesTest, FollowEventsInBothDirections) {
 
 TEST(PastValuesTest, AGuestExecutesNowhereDuringAFailover) {
   PastValues past;
-  EXPECT_FALSE(past.enter_failover(change_of_web("owner", "node-1", "node-2", "live migration")));
-  const pb::EventRecord failover = change_of_web("owner", "node-1", "node-2", "node is down");
+  EXPECT_FALSE(
+      past.enter_failover(change_of_web("owner", "node-1", "node-2", pb::Reason::LIVE_MIGRATION)));
+  const pb::EventRecord failover =
+      change_of_web("owner", "node-1", "node-2", pb::Reason::OWNER_GONE);
   EXPECT_TRUE(past.enter_failover(failover));
   EXPECT_EQ(past.look("vm", "web", "owner"), "node-1");
   EXPECT_EQ(past.look("vm", "web", "executing"), "false");
