@@ -332,8 +332,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
                       (found->want() != pb::GUEST_ABSENT || is_reset) &&
                       !owner_lives(change.state(), *found);
   if (stands && is_pinned(change.state(), *found)) return change.too_late();
-  if (!stands || (of.waits_for_others() && !can_wait_for_others(change.state(), *found)))
-    return change.too_late();
+  if (!stands || (of.waits_for_others() && !can_wait_for_others(*found))) return change.too_late();
   pb::Vm vm = *found;
   vm.set_waits_for_others(of.waits_for_others());
   const Error error = no_room_for(change, vm, of.obstacle());

@@ -217,7 +217,7 @@ void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
 // Returns true if another guest has taken over, and the cluster is now having that one stopped.
 bool holds_next_guest(const Change& change, const pb::Vm& vm) {
   return open_outage(vm) != nullptr && !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) &&
-         vm.job() == 0 && is_in_service(change.state(), vm) && !is_starting(vm) &&
+         vm.job() == 0 && is_in_service(vm) && !is_starting(vm) &&
          owner_lives(change.state(), vm) && is_held_still(change.state(), vm);
 }
 
@@ -238,7 +238,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
   const bool has_migrated = finish.vm() == vm.name();
   if (const auto cause = interruption_of(change.state(), vm)) {
     const pb::Vm& before = change.row_before(vm);
-    if (!is_open && is_in_service(change.state(), before)) {
+    if (!is_open && is_in_service(before)) {
       begin_outage(change, vm, new_outage(change, before, *cause));
     } else if (has_migrated && open_wait(vm) != nullptr) {
       record_blackout_before_wait(change, vm);
@@ -265,7 +265,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
 // The time between an operator's stop and the end of the next start can belong to no outage.
 void note_service(Change& change, const pb::Vm& vm) {
   const auto is_meant_to_run = [&change](const pb::Vm& row) {
-    return is_in_service(change.state(), row) || open_outage(row) != nullptr;
+    return is_in_service(row) || open_outage(row) != nullptr;
   };
   if (is_meant_to_run(vm) == is_meant_to_run(change.row_before(vm))) return;
   pb::Vm row = vm;

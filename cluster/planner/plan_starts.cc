@@ -163,7 +163,7 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
 }
 
 void Planner::mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger) {
-  const bool is_shown_online = holds_memory(group) && can_wait_for_others(state_, group);
+  const bool is_shown_online = holds_memory(group) && can_wait_for_others(group);
   if (!is_shown_online || owner_lives(state_, group)) return;
   const Duration at =
       state_.node(group.owner())->changed_ns() + (group.is_unclustered() ? 0 : kBriefWait);

@@ -122,7 +122,7 @@ Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& gro
   return state.policy_time() + static_cast<Duration>(shortest) * kMillisecond;
 }
 
-bool can_wait_for_others(const ClusterState& state, const pb::Vm& vm) {
+bool can_wait_for_others(const pb::Vm& vm) {
   if (vm.job() != 0 || vm.has_storage_move()) return false;
   return !vm.has_operation() || (is_starting(vm) && vm.operation().task() == 0);
 }

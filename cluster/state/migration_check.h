@@ -16,6 +16,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/ids.h"
+#include "cluster/proto/command.pb.h"
 #include "cluster/state/cluster_state.h"
 #include "cluster/vm/lifecycle.h"
 

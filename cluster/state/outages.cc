@@ -301,7 +301,7 @@ class Correction {
       pause.set_start_ns(vm_.in_service_ns());
       if (!is_same_guest(pause.guest(), guest_id_of(vm_))) pause.clear_end_ns();
     } else if (was_only_starting ||
-               (is_after_stop && !is_in_service(state_, vm_) && open_outage(vm_) == nullptr)) {
+               (is_after_stop && !is_in_service(vm_) && open_outage(vm_) == nullptr)) {
       pause.clear_end_ns();
     }
     if (pause.end_ns() < pause.start_ns()) pause.clear_end_ns();
@@ -315,7 +315,7 @@ class Correction {
 
   void add_open_wait() {
     const pb::Outage* pause = unended_pause(measured_);
-    if (pause == nullptr || !pause->is_wait() || !is_in_service(state_, vm_) ||
+    if (pause == nullptr || !pause->is_wait() || !is_in_service(vm_) ||
         !is_same_guest(measured_.guest(), guest_id_of(vm_))) {
       return;
     }
@@ -347,7 +347,7 @@ bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other) {
          one.boot_id() == other.boot_id();
 }
 
-bool is_in_service(const ClusterState& state, const pb::Vm& vm) {
+bool is_in_service(const pb::Vm& vm) {
   const bool runs = state_of(vm) == VmState::kRunning && vm.want() == pb::GUEST_RUNNING;
   return runs || awaits_stop(vm);
 }
@@ -355,7 +355,7 @@ bool is_in_service(const ClusterState& state, const pb::Vm& vm) {
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm) {
   if (const auto cause = interruption_in_rows(state, vm)) return cause;
   const pb::Outage* wait = open_wait(vm);
-  if (wait == nullptr || !is_in_service(state, vm)) return std::nullopt;
+  if (wait == nullptr || !is_in_service(vm)) return std::nullopt;
   return wait->cause();
 }
 

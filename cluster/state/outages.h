@@ -31,7 +31,7 @@ bool is_same_guest(const pb::GuestId& one, const pb::GuestId& other);
 
 // Returns true if the VM is meant to run and has finished its start. A request to stop it changes
 // that only when the guest has obeyed.
-bool is_in_service(const ClusterState& state, const pb::Vm& vm);
+bool is_in_service(const pb::Vm& vm);
 // Returns why the VM does not run. Returns nothing if it runs, or if an operator has stopped it.
 std::optional<pb::Outage::Cause> interruption_of(const ClusterState& state, const pb::Vm& vm);
 

@@ -1,5 +1,6 @@
 #include "cluster/leader/node_watch.h"
 
+#include "cluster/event/reasons.h"
 #include "tests/cluster/leader/leader_story.h"
 
 namespace failsim {
