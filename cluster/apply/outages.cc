@@ -264,7 +264,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
 
 // The time between an operator's stop and the end of the next start can belong to no outage.
 void note_service(Change& change, const pb::Vm& vm) {
-  const auto is_meant_to_run = [&change](const pb::Vm& row) {
+  const auto is_meant_to_run = [](const pb::Vm& row) {
     return is_in_service(row) || open_outage(row) != nullptr;
   };
   if (is_meant_to_run(vm) == is_meant_to_run(change.row_before(vm))) return;
