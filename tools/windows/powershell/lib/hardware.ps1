@@ -49,7 +49,6 @@ function Get-Hardware([object] $Object) {
             param([hashtable] $connection)
             Invoke-Api $connection GET objects, hardware, $origin.Row.name
         })
-    if ($rows[0].error) { throw (New-Refusal ERROR_INVALID_DATA InvalidData $rows[0].error) }
     $rows[0]
 }
 
