@@ -49,6 +49,14 @@ TEST_P(SecondClient, DoesNotGetAFaultIntoASnapshot) {
   expect_whole_cluster();
 }
 
+TEST_P(SecondClient, AddsANodeEitherBeforeOrAfterARestore) {
+  const std::unique_ptr<Program> other = begin("--time-limit 5s node add");
+  object("reset --to start");
+  other->wait();  // It may be refused.
+  EXPECT_LE(cluster().nodes().size(), array("node list").size());
+  expect_whole_cluster();
+}
+
 INSTANTIATE_TEST_SUITE_P(On, SecondClient, testing::Values("processes", "virtual"),
                          [](const auto& backend) { return backend.param; });
 

@@ -52,8 +52,13 @@ void put_aside(Client& client, NodeId member) {
 
 }  // namespace
 
+OperationLock lock_members(const ClusterDirectory& directory) {
+  return {directory, "members"};
+}
+
 void admit_members(Client& client, const std::string& asked_for) {
   const ClusterDirectory& directory = client.directory();
+  const OperationLock lock = lock_members(directory);
   // Only the seats tell a client who the members are, and these change one at a time.
   if (!perform(client, control::wait_for_votes)) {
     fail(Code::kTimeout, "The change was accepted, but the quorum votes have not changed yet.",

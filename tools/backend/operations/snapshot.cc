@@ -11,6 +11,7 @@
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/tasks.h"
 #include "tools/backend/operations/fault_injector.h"
+#include "tools/backend/operations/members.h"
 #include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
 #include "tools/backend/owned_files.h"
@@ -177,6 +178,7 @@ json::object save_snapshot(Client& client, const std::string& name) {
   }
   require_running_without_recording(client);
   require_no_faults(client);
+  const OperationLock members = lock_members(directory);
   // Without quorum, this read fails at once, whereas the next steps would wait.
   cluster_setting(client, "NetworkCount");
   require_recovered_networks(client);
@@ -206,6 +208,7 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
   const OperationLock lock = lock_snapshots(directory);
   const json::object manifest = verified_manifest(existing_snapshot(directory, name));
   const ProcessMark supervisor = require_running_without_recording(client).supervisor;
+  const OperationLock members = lock_members(directory);
   command_supervisor(
       directory,
       {{"command", "snapshot-reset"}, {"name", name}, {"without", array_in(manifest, "stopped")}},

@@ -35,8 +35,9 @@ Account account_of(Role role) {
 
 std::vector<Account> accounts_of(const cli::ClusterDirectory& directory) {
   const cli::fs::path file = remote_folder(directory) / "passwords.json";
-  cli::json::object kept =
+  const cli::json::object stored =
       cli::parse_object(cli::read_own_file(file).value_or("")).value_or(cli::json::object());
+  cli::json::object kept = stored;
   // A copy of a directory is another cluster.
   if (cli::number_in(kept, "place"_opt) != directory.place()) kept = {{"place", directory.place()}};
   std::vector<Account> accounts;
@@ -47,7 +48,7 @@ std::vector<Account> accounts_of(const cli::ClusterDirectory& directory) {
     }
     account.password = cli::text_in(kept, account.user);
   }
-  cli::replace_file(file, cli::json::serialize(kept) + "\n");
+  if (kept != stored) cli::replace_file(file, cli::json::serialize(kept) + "\n");
   return accounts;
 }
 

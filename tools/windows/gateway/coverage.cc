@@ -8,6 +8,7 @@
 #include <sys/file.h>
 
 #include "cluster/base/unicode.h"
+#include "node/base/log.h"
 #include "storage/posix_file.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/base/errors.h"
@@ -69,7 +70,11 @@ void note_missing_command(const cli::ClusterDirectory& directory, const std::str
 
 void note_asked(const cli::ClusterDirectory& directory, const std::vector<Asked>& asked) {
   if (asked.empty()) return;
-  count_all(directory, asked);
+  try {
+    count_all(directory, asked);
+  } catch (const cli::Failure& failure) {  // A full disk must not fail the request itself.
+    node::log(node::Level::kWarning, "A request was not counted: " + failure.error.message);
+  }
   const auto missing =
       std::find_if(asked.begin(), asked.end(), [](const Asked& one) { return !one.is_there; });
   if (missing == asked.end() || !cli::fs::exists(directory.strict_file())) return;
