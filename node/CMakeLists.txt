@@ -11,7 +11,7 @@ endforeach()
 
 # The simulation and the clients collect evidence, and do not need the account.
 add_library(evidence STATIC incident/action_log.cc incident/evidence_json.cc)
-target_link_libraries(evidence PUBLIC cluster Boost::json)
+target_link_libraries(evidence PUBLIC cluster Boost::json PRIVATE conversion)
 
 # What the interface offers, as data: for the nodes and for the page that tells of it.
 add_library(http_routes STATIC api/answer_faults.cc api/routes.cc api/target.cc)
@@ -116,5 +116,5 @@ endif()
 if(TARGET volume_lib AND TARGET hypervisor)
   add_executable(failsim-node main.cc volume/volume_main.cc)
   target_link_libraries(failsim-node
-    PRIVATE allocator node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
+    PRIVATE allocator conversion node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
 endif()

@@ -1,4 +1,5 @@
 // failsim-node: one node of a cluster, the formatting of its store, and the shared volume.
+#include <chrono>
 #include <cstdint>
 #include <cstdio>
 #include <exception>
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include <CLI/CLI.hpp>
+#include <boost/json/serialize.hpp>
 #include <rocksdb/env.h>
 #include <signal.h>
 #include <sys/stat.h>
@@ -35,6 +37,7 @@
 #include "node/runtime/runtime.h"
 #include "node/volume/volume_main.h"
 #include "storage/backup.h"
+#include "storage/conversion/directory.h"
 #include "storage/directory_lock.h"
 #include "storage/failpoint_board.h"
 #include "storage/posix_file.h"
@@ -139,17 +142,26 @@ int format(const FormatOptions& options) {
 
 // Changes nothing, and may be done while the node runs.
 int dump(const std::string& directory) {
-  const auto content = RocksStore::look(store_path(directory));
+  const auto content = RocksStore::look(conversion::store_to_read(directory));
   if (!content) return refuse(content.error());
   if (content.value().damage) return refuse(*content.value().damage);
-  const StoreIdentity& identity = content.value().identity;
-  MemberConfig config;
-  config.self = identity.node;
-  config.store_id = identity.store_id;
-  config.bootstrap = identity.bootstrap;
-  const auto error = append_all(FileDescriptor(STDOUT_FILENO), "standard output",
-                                encode_recording_start(config, content.value().recovered, 0));
+  const auto error =
+      append_all(FileDescriptor(STDOUT_FILENO), "standard output", encode_store(content.value()));
   return error ? refuse(*error) : kExitDone;
+}
+
+// Prints one JSON object, which is either the result or the error.
+int convert(conversion::DirectoryOptions options) {
+  options.now_ns =
+      std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+  const Result<bool> result = conversion::convert_directory(options);
+  using boost::json::object;
+  const object answer = result ? object{{"is_converted", result.value()}}
+                               : object{{"code", static_cast<std::uint32_t>(result.error().code)},
+                                        {"message", result.error().message},
+                                        {"next", result.error().next}};
+  std::puts(boost::json::serialize(answer).c_str());
+  return result ? kExitDone : kExitRefused;
 }
 
 int prepare_disk(const ReplaceOptions& options) {
@@ -305,6 +317,19 @@ int main_of(int argc, char** argv) {
       "dump", "Print a node's cluster database, in the binary format that starts a recording");
   dump_verb->add_option("--dir", dumped_directory, "Directory of the node")->required();
 
+  conversion::DirectoryOptions convert_options;
+  CLI::App* const convert_verb = app.add_subcommand(
+      "convert", "Convert the databases of a stopped cluster that an older release wrote");
+  convert_verb->add_option("--dir", convert_options.directory, "Directory of the cluster")
+      ->required();
+  convert_verb->add_option("--cluster-id", convert_options.cluster_id, "ID in its bootstrap.json")
+      ->required();
+  convert_verb->add_option("--started", convert_options.started,
+                           "Numbers of the nodes whose databases must be readable");
+  convert_verb->add_option("--force-quorum", convert_options.forced,
+                           "Number of the node whose copy becomes authoritative");
+  convert_verb->add_flag("--snapshot", convert_options.is_snapshot, "The directory is a snapshot");
+
   ReplaceOptions replace_options;
   CLI::App* const replace_verb = app.add_subcommand(
       "prepare-disk", "Prepare a database to replace a stopped node's, for the fault disk-replace");
@@ -374,6 +399,7 @@ int main_of(int argc, char** argv) {
     return app.exit(error) == 0 ? 0 : kExitUsage;
   }
   if (*format_verb) return format(format_options);
+  if (*convert_verb) return convert(convert_options);
   if (*replace_verb) return prepare_disk(replace_options);
   return *dump_verb ? dump(dumped_directory) : run(run_options);
 }

@@ -14,6 +14,7 @@ add_library(storage STATIC
   recording_decoder.cc
   redo_log.cc
   rocks_store.cc
+  store_election.cc
   sync_ledger.cc
   guest_history.cc
   volume.cc
@@ -22,8 +23,17 @@ add_library(storage STATIC
   write_ahead_log.cc)
 target_link_libraries(storage PUBLIC cluster PRIVATE RocksDB::rocksdb-shared)
 failsim_proto(storage
+  storage/conversion/older.proto
   storage/proto/observation.proto
   storage/proto/recording.proto
   storage/proto/redo.proto
   storage/proto/store.proto
   storage/proto/volume.proto)
+
+add_library(conversion STATIC
+  conversion/database.cc
+  conversion/directory.cc
+  conversion/new_start.cc
+  conversion/older_reasons.cc
+  conversion/rows.cc)
+target_link_libraries(conversion PUBLIC storage)

@@ -16,6 +16,10 @@ inline Result<Recording> read_backup(const std::string& path, const pb::Bootstra
                  "The file is not a complete backup. " + backup.error().message,
                  "Give a file that 'failsim backup' wrote."};
   }
+  if (backup.value().store_format() > kStoreFormat) {
+    return Error{Code::kInvalidData, "A newer release of failsim wrote the backup " + path + ".",
+                 "Restore it with that release."};
+  }
   const pb::Bootstrap of_backup = backup.value().config().bootstrap;
   if (of_backup.cluster_id() == cluster.cluster_id()) return backup;
   return Error{Code::kInvalidData,

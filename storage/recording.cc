@@ -86,21 +86,15 @@ pb::RecordingStart start_of(const MemberConfig& config, const Recovered& recover
     record.set_synced(one.synced);
   }
   start.set_synced(synced);
+  start.set_store_format(kStoreFormat);
   return start;
 }
 
-}  // namespace
-
-std::string recording_name(std::uint64_t starts) {
-  return "recording-" + std::to_string(starts) + std::string(kRecordingExtension);
-}
-
-std::string encode_recording_start(const MemberConfig& config, const Recovered& recovered,
-                                   Time now) {
+std::string encode_start(pb::RecordingStart start, const Recovered& recovered) {
   std::string bytes(kRecordingMagic);
   append_u32(bytes, kRecordingFormat);
   pb::RecordingItem item;
-  *item.mutable_start() = start_of(config, recovered, now);
+  *item.mutable_start() = std::move(start);
   bytes += encode(item);
   {
     Pieces pieces(bytes);
@@ -111,6 +105,24 @@ std::string encode_recording_start(const MemberConfig& config, const Recovered& 
     for (const RowChange& row : recovered.rows) pieces.add(row);
   }
   return bytes;
+}
+
+}  // namespace
+
+std::string recording_name(std::uint64_t starts) {
+  return "recording-" + std::to_string(starts) + std::string(kRecordingExtension);
+}
+
+std::string encode_recording_start(const MemberConfig& config, const Recovered& recovered,
+                                   Time now) {
+  return encode_start(start_of(config, recovered, now), recovered);
+}
+
+std::string encode_store(const StoreContent& store) {
+  pb::RecordingStart start = start_of(member_of(store.identity), store.recovered, 0);
+  start.set_store_format(store.identity.format);
+  start.set_is_retired(store.identity.is_retired);
+  return encode_start(std::move(start), store.recovered);
 }
 
 std::string encode_recorded_step(Time now, const Event& event, Duration clock_ahead) {
@@ -146,6 +158,12 @@ MemberConfig Recording::config() const {
   config.boot_incarnation = start_.boot_incarnation();
   config.prevents_quorum = start_.prevents_quorum();
   return config;
+}
+
+StoreContent Recording::store() const {
+  return {{start_.self(), start_.store_id(), start_.bootstrap(), recovered_.starts.size(),
+           start_.store_format(), start_.is_retired()},
+          recovered_};
 }
 
 Recording::Step Recording::step(std::size_t number) const {

@@ -24,6 +24,7 @@
 #include "cluster/effects.h"
 #include "cluster/member.h"
 #include "storage/proto/recording.pb.h"
+#include "storage/store.h"
 
 namespace failsim {
 
@@ -39,6 +40,8 @@ std::string recording_name(std::uint64_t starts);
 
 std::string encode_recording_start(const MemberConfig& config, const Recovered& recovered,
                                    Time now);
+// Returns a whole recording without steps, which is the form of a backup.
+std::string encode_store(const StoreContent& store);
 // `clock_ahead`: how far the member's clock is ahead of the kernel's.
 std::string encode_recorded_step(Time now, const Event& event, Duration clock_ahead = 0);
 std::string encode_recorded_hash(std::uint64_t effects_hash);
@@ -66,10 +69,13 @@ class Recording {
   // What recorded it.
   const std::string& version() const { return start_.version(); }
   const std::string& core() const { return start_.core(); }
+  std::uint32_t store_format() const { return start_.store_format(); }
 
   // The arguments of the member's constructor.
   MemberConfig config() const;
   const Recovered& recovered() const { return recovered_; }
+  // The inverse of encode_store().
+  StoreContent store() const;
   Time started_at() const { return start_.now_ns(); }
 
   std::size_t steps() const { return steps_.size(); }

@@ -26,10 +26,6 @@
 namespace failsim {
 namespace {
 
-// A store of the format before is taken over when it is opened: the log entries of that time say by
-// which rules they are applied (cluster/apply/apply.h), and a program that does not know of later
-// ones must not go on with it.
-//
 // What stands in a store is one more: its first format was a 2.
 constexpr std::uint32_t kFormat = kStoreFormat + 1;
 constexpr std::uint32_t kOldestFormat = 2;
@@ -398,7 +394,12 @@ std::optional<Error> RocksStore::format(const std::string& path, const StoreIden
   log.append = content.entries;
   log.log_start = content.log_start;
   log.applied = content.applied;
-  rocksdb::WriteBatch batch = content.rows.empty() ? rocksdb::WriteBatch() : write_batch_of(log);
+  log.synced = content.synced;
+  log.retired = identity.is_retired;
+  const bool is_blank = content.hard_state.term() == 0 && !identity.is_retired;
+  rocksdb::WriteBatch batch = is_blank ? rocksdb::WriteBatch() : write_batch_of(log);
+  std::uint64_t starts = 0;
+  for (const StoreStart& start : content.starts) add_start(++starts, start, &batch);
   batch.Put(kIdentityKey, record_of(identity));
   status = ingest_rows(*db, path + "/initial-rows", content.rows);
   if (status.ok()) status = db->Write(synced, &batch);
@@ -417,7 +418,6 @@ Result<std::unique_ptr<RocksStore>> RocksStore::open_uncounted(const std::string
 
   std::unique_ptr<RocksStore> store(new RocksStore(path, db.take()));
   if (auto error = store->load_identity()) return *error;
-  if (auto error = store->take_over()) return *error;
   return store;
 }
 
@@ -425,6 +425,12 @@ Result<std::unique_ptr<RocksStore>> RocksStore::open(const std::string& path,
                                                      const RocksStoreOptions& given) {
   Result<std::unique_ptr<RocksStore>> store = open_uncounted(path, given);
   if (!store) return store;
+  if (const std::uint32_t format = store.value()->identity_.format; format != kStoreFormat) {
+    return Error{Code::kInvalidData,
+                 "The cluster database in " + path + " has the older store format " +
+                     std::to_string(format) + ".",
+                 "To convert it, run: failsim down && failsim up"};
+  }
   if (auto error = store.value()->count_start(given.instance)) return *error;
   return store;
 }
@@ -450,21 +456,38 @@ Result<StoreContent> RocksStore::look(const std::string& path) {
   }
 }
 
-Result<StoreContent> RocksStore::look_once(const std::string& path, bool is_live) {
+Result<std::unique_ptr<RocksStore>> RocksStore::open_unchanged(const std::string& path,
+                                                               bool is_live,
+                                                               std::optional<Error>& damage) {
   rocksdb::Options options = options_for({});
   if (!options.env->FileExists(path + "/CURRENT").ok()) return not_formatted(path);
   if (auto error = check_file_list(path, options.env)) return *error;
   // RocksDB would take damage for the end of the write-ahead log, and return older data silently.
-  std::optional<Error> damage = prepare_recovery(path, &options);
+  damage = prepare_recovery(path, &options);
   if (damage && is_live) return *damage;
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
   Result<std::unique_ptr<rocksdb::DB>> db = open_for_reading(path, options, is_live);
   if (!db) return db.error();
-  RocksStore store(path, db.take());
-  if (auto error = store.load_identity()) return damage.value_or(*error);
-  Result<Recovered> recovered = store.read();
+  std::unique_ptr<RocksStore> store(new RocksStore(path, db.take()));
+  if (auto error = store->load_identity()) return damage.value_or(*error);
+  return store;
+}
+
+Result<StoreContent> RocksStore::look_once(const std::string& path, bool is_live) {
+  std::optional<Error> damage;
+  const Result<std::unique_ptr<RocksStore>> store = open_unchanged(path, is_live, damage);
+  if (!store) return store.error();
+  Result<Recovered> recovered = store.value()->read();
   if (!recovered) return damage.value_or(recovered.error());
-  return StoreContent{store.identity(), recovered.take(), std::move(damage)};
+  return StoreContent{store.value()->identity(), recovered.take(), std::move(damage)};
+}
+
+Result<StoreIdentity> RocksStore::identify(const std::string& path) {
+  std::optional<Error> damage;
+  const Result<std::unique_ptr<RocksStore>> store = open_unchanged(path, false, damage);
+  if (!store) return store.error();
+  if (damage) return *damage;
+  return store.value()->identity();
 }
 
 RocksStore::RocksStore(std::string path, std::unique_ptr<rocksdb::DB> db)
@@ -490,15 +513,11 @@ std::optional<Error> RocksStore::load_identity() {
   identity_.node = record.node();
   identity_.store_id = record.store_id();
   identity_.bootstrap = record.bootstrap();
-  is_older_ = record.format() < kFormat;
+  identity_.format = record.format() - 1;
+  status = db_->Get({}, kRetiredKey, &bytes);
+  if (!status.ok() && !status.IsNotFound()) return failed("read", path_, status);
+  identity_.is_retired = status.ok();
   return std::nullopt;
-}
-
-std::optional<Error> RocksStore::take_over() {
-  if (!is_older_) return std::nullopt;
-  rocksdb::WriteBatch batch;
-  batch.Put(kIdentityKey, record_of(identity_));
-  return commit(batch, true);
 }
 
 std::optional<Error> RocksStore::count_start(std::uint32_t instance) {

@@ -32,21 +32,10 @@ class WriteBatch;
 
 namespace failsim {
 
-// tests/e2e/stores/README.md lists the formats.
-inline constexpr std::uint32_t kStoreFormat = 15;
-
 struct RocksStoreOptions {
   rocksdb::Env* env = nullptr;  // of the caller, for tests; null = the machine's
   std::uint32_t instance = 0;   // of the process that opens it: the low half of its incarnation
   std::size_t manifest_bytes = std::size_t{1} << 20;  // the list of its files is written anew then
-};
-
-// What a store holds, for people who look at it.
-struct StoreContent {
-  StoreIdentity identity;
-  Recovered recovered;
-  // If the write-ahead log is damaged, `recovered` has only what precedes the damage.
-  std::optional<Error> damage = {};
 };
 
 class RocksStore : public Store {
@@ -54,14 +43,16 @@ class RocksStore : public Store {
   // Reads the database without changing its directory. If another process has the database open,
   // the result is its content at some moment during the call.
   static Result<StoreContent> look(const std::string& path);
+  // Does the same for a database that is not in use, but reads only the identity.
+  static Result<StoreIdentity> identify(const std::string& path);
 
   // Writes the identity into a new store (`starts` is ignored: none yet); the directory is created
   // if its parent exists. Refuses a formatted one with kAlreadyExists and leaves it untouched.
-  // If `content` has rows, the store begins with them and with its Raft log.
+  // The store begins with `content`, and has today's format whatever the identity says.
   static std::optional<Error> format(const std::string& path, const StoreIdentity& identity,
                                      const RocksStoreOptions& options = {},
                                      const Recovered& content = {});
-  // Raises `starts` and writes down who that is, synced.
+  // Raises `starts` and writes down who that is, synced. Refuses a store of an older format.
   static Result<std::unique_ptr<RocksStore>> open(const std::string& path,
                                                   const RocksStoreOptions& options = {});
   // Gives a closed database the record of starts and the count of synced batches of `other`, which
@@ -81,16 +72,17 @@ class RocksStore : public Store {
 
   static Result<std::unique_ptr<RocksStore>> open_uncounted(const std::string& path,
                                                             const RocksStoreOptions& options);
+  // Damage of the write-ahead log goes to `damage`, and the store has what precedes it.
+  static Result<std::unique_ptr<RocksStore>> open_unchanged(const std::string& path, bool is_live,
+                                                            std::optional<Error>& damage);
   static Result<StoreContent> look_once(const std::string& path, bool is_live);
   std::optional<Error> load_identity();
-  std::optional<Error> take_over();
   Result<Recovered> read();
   std::optional<Error> commit(rocksdb::WriteBatch& batch, bool sync);
   rocksdb::Status begin_new_log();
 
   std::string path_;
   StoreIdentity identity_;
-  bool is_older_ = false;
   std::unique_ptr<rocksdb::DB> db_;  // null after a failed write
   std::size_t log_bytes_ = 0;        // written since the write-ahead log began
   std::optional<Error> failure_;

@@ -123,7 +123,7 @@ Result<std::map<std::string, std::vector<pb::JournalRecord>>> VolumeFiles::read_
 Result<VolumeContents> VolumeFiles::load() {
   VolumeContents contents;
   if (auto error = redo()) return *error;
-  Result<std::uint64_t> recovery_epoch = read_number(directory_ + "/recovery_epoch");
+  Result<std::uint64_t> recovery_epoch = read_recovery_epoch(directory_);
   if (!recovery_epoch) return recovery_epoch.error();
   contents.recovery_epoch = recovery_epoch.value();
 
@@ -230,6 +230,10 @@ std::optional<Error> VolumeFiles::reset(const std::string& vm, const pb::Journal
   if (auto error = remove_file(path_of(vm, kPartial))) return error;
   // Its new name before anything that is appended to it.
   return sync_directory(vms_directory());
+}
+
+Result<std::uint64_t> VolumeFiles::read_recovery_epoch(const std::string& directory) {
+  return read_number(directory + "/recovery_epoch");
 }
 
 std::optional<Error> VolumeFiles::set_recovery_epoch(std::uint64_t recovery_epoch) {

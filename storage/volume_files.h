@@ -37,6 +37,9 @@ class VolumeFiles : public VolumeDisk {
   static Result<std::map<std::string, std::vector<pb::JournalRecord>>> read_journals(
       const std::string& directory);
 
+  // Writes nothing. A volume that was never opened has the epoch 0.
+  static Result<std::uint64_t> read_recovery_epoch(const std::string& directory);
+
   Result<VolumeContents> load() override;
   std::optional<Error> append(const std::string& vm, const pb::JournalRecord& record) override;
   std::optional<Error> write_partial(const std::string& vm, std::uint64_t offset,

@@ -54,11 +54,7 @@ void create_core_group(Change& change, const std::string& name) {
   set_epoch(group.mutable_epoch(), Epoch{state.cluster().recovery_epoch(), 0});
   group.set_is_core(true);
   change.put(std::move(group));
-  if (name != kClusterGroup) return;
-  add_core_resource(change, kClusterIpAddress, kIpAddress);
-  add_core_resource(change, kClusterName, kNetworkName);
-  for (const ServiceResource& one : service_resources(state))
-    add_core_resource(change, one.name, one.type);
+  if (name == kClusterGroup) add_core_resources(change);
 }
 
 // Returns why the group has to leave its node, if it has to.
@@ -150,6 +146,13 @@ void settle_core_group(Change& change, const std::string& name) {
 }
 
 }  // namespace
+
+void add_core_resources(Change& change) {
+  add_core_resource(change, kClusterIpAddress, kIpAddress);
+  add_core_resource(change, kClusterName, kNetworkName);
+  for (const ServiceResource& one : service_resources(change.state()))
+    add_core_resource(change, one.name, one.type);
+}
 
 Dependencies initial_dependencies(const ClusterState& state, std::string_view resource) {
   const pb::Resource* address = state.resource(std::string(kClusterIpAddress));

@@ -16,6 +16,8 @@ namespace failsim {
 
 // apply() calls this at the end of every entry.
 void settle_core_groups(Change& change);
+// Adds the resources of "Cluster Group", which must exist.
+void add_core_resources(Change& change);
 
 // Refuses a property that only the planner would act on, if the group is a core group.
 std::optional<Error> core_property_refused(const pb::Vm& group, std::string_view property);

@@ -82,7 +82,7 @@ inline constexpr EventKind kKinds[] = {
      {kVm, {"change", kText, "the request that changed it, such as `add-adapter`", true}}},
     {"hardware-invalid",
      "An upgrade could not convert hardware that was stored as JSON.",
-     {{"reason", kText, "what is wrong with the JSON"}},
+     {{"reason", kText, "what is wrong with the JSON, and the JSON itself"}},
      EventLevel::kWarning},
     {"disk",
      "A virtual hard disk was created, resized or deleted.",

@@ -7,18 +7,19 @@
 #include "cluster/raft/log.h"
 
 namespace failsim {
-namespace {
 
-pb::RaftConfiguration last_configuration(const MemberConfig& config, const raft::Log& log) {
-  const pb::RaftConfiguration* changed = log.configuration_at(log.last_index());
-  return changed == nullptr ? first_configuration(config.bootstrap) : *changed;
+pb::RaftConfiguration last_configuration(const pb::Bootstrap& bootstrap,
+                                         const Recovered& recovered) {
+  for (auto entry = recovered.entries.rbegin(); entry != recovered.entries.rend(); ++entry) {
+    if ((*entry)->has_configuration()) return (*entry)->configuration();
+  }
+  return recovered.log_start.has_configuration() ? recovered.log_start.configuration()
+                                                 : first_configuration(bootstrap);
 }
-
-}  // namespace
 
 std::optional<Error> force_refused(const MemberConfig& config, const Recovered& recovered) {
   const raft::Log log(recovered.log_start, recovered.entries);
-  const raft::Voters members(last_configuration(config, log));
+  const raft::Voters members(last_configuration(config.bootstrap, recovered));
   const bool has_database = log.last_index() > 0 && members.contains(config.self, config.store_id);
   if (has_database && !is_witness(config.self)) return std::nullopt;
   return Error{Code::kInvalidState,
@@ -57,7 +58,7 @@ DurableBatch force_quorum(const MemberConfig& config, Recovered& recovered,
                           std::uint64_t recovery_epoch, std::int64_t wall_time_ns,
                           DurableBatch first) {
   raft::Log log(recovered.log_start, recovered.entries);
-  pb::RaftConfiguration alone = last_configuration(config, log);
+  pb::RaftConfiguration alone = last_configuration(config.bootstrap, recovered);
   for (pb::Voter& member : *alone.mutable_voters()) {
     member.set_learns(member.node() != config.self);
     if (is_witness(member.node())) member.set_store_id(raft::Voters::kAnyStore);

@@ -19,6 +19,10 @@
 
 namespace failsim {
 
+// Returns the members as the end of the stored Raft log has them.
+pb::RaftConfiguration last_configuration(const pb::Bootstrap& bootstrap,
+                                         const Recovered& recovered);
+
 std::optional<Error> force_refused(const MemberConfig& config, const Recovered& recovered);
 // Returns the error to report when step 2 fails.
 Error volume_not_raised(NodeId node);

@@ -11,6 +11,7 @@
 #include <google/protobuf/util/json_util.h>
 
 #include "cluster/raft/checksum.h"
+#include "storage/conversion/rows.h"
 
 namespace failsim::incident {
 namespace {
@@ -127,7 +128,8 @@ ClusterState decoded_state(const json::value& object) {
     throw std::invalid_argument("damaged state");
   std::vector<RowChange> rows;
   for (const pb::RowBatch::Row& row : batch.rows()) rows.push_back({row.key(), row.value()});
-  return ClusterState::from_rows(rows);
+  const bool is_older = object.at("apply_version").to_number<int>() < kEvidenceFormat;
+  return is_older ? conversion::converted_state({}, rows) : ClusterState::from_rows(rows);
 }
 
 json::value encoded_view(const diagnosis::NodeView& view) {

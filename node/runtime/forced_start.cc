@@ -29,10 +29,7 @@ pb::VolumeReply swap_epoch(VolumeClient& volume, std::uint64_t from, std::uint64
 
 std::optional<Error> force_quorum_on(const RuntimeConfig& config, Store& store,
                                      Recovered& recovered, const std::string& backup_file) {
-  MemberConfig member;
-  member.self = store.identity().node;
-  member.store_id = store.identity().store_id;
-  member.bootstrap = store.identity().bootstrap;
+  const MemberConfig member = member_of(store.identity());
   DurableBatch first;
   if (!backup_file.empty()) {
     const Result<Recording> backup = read_backup(backup_file, member.bootstrap);

@@ -15,6 +15,7 @@ add_library(launcher STATIC
   initial_state.cc
   launcher.cc
   machine_commands.cc
+  older_stores.cc
   owned_files.cc
   readiness.cc
   readiness_watch.cc
@@ -52,4 +53,4 @@ add_library(launcher STATIC
   processes/process_faults.cc
   processes/processes_backend.cc
   processes/store_damage.cc)
-target_link_libraries(launcher PUBLIC cluster_client control_endpoint http_routes node_lib prepared_state record_journal Threads::Threads)
+target_link_libraries(launcher PUBLIC cluster_client control_endpoint conversion http_routes node_lib prepared_state record_journal Threads::Threads)

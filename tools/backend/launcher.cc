@@ -1,5 +1,6 @@
 #include "tools/backend/launcher.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -20,6 +21,7 @@
 #include "tools/backend/directory_cleanup.h"
 #include "tools/backend/directory_lock.h"
 #include "tools/backend/gateway.h"
+#include "tools/backend/older_stores.h"
 #include "tools/backend/owned_files.h"
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/backend/ready_file.h"
@@ -141,6 +143,11 @@ ClusterDescription make_or_take_up(const LaunchOptions& options) {
              " is in use by another process.",
          "End that process; `failsim ps` lists the running clusters.");
   }
+  const NodeId forced =
+      options.forced_node.empty() ? kNoNode : node_number(options.directory, options.forced_node);
+  if (forced != kNoNode && std::ranges::count(started, forced) == 0)
+    fail_usage("--force-quorum must name a node that is started.", "Name another node.");
+  convert_older_cluster(options.directory, started, forced);
   return remembered(options, *found);
 }
 
@@ -166,6 +173,8 @@ void check(const LaunchOptions& options) {
     fail_usage("--without applies only to an existing cluster: a new cluster starts all its nodes.",
                "Leave it out.");
   }
+  if (!options.forced_node.empty() && (!found || options.fresh))
+    fail_usage("--force-quorum applies only to an existing cluster.", "Leave it out.");
   if (options.netns && options.outside) {
     fail_usage(
         "--listen and --netns cannot be combined: other machines cannot reach a private network "

@@ -28,6 +28,7 @@ struct LaunchOptions {
   // Where node-1 serves its interface to other machines, too; node-2 at the next port, and so on.
   std::optional<node::Endpoint> outside = std::nullopt;
   std::vector<std::string> without = {};               // members that are not started
+  std::string forced_node = {};  // An older cluster is converted from this node's copy.
   std::optional<node::Endpoint> winrm = std::nullopt;  // where the gateway listens; none: nowhere
   std::uint64_t sandbox_memory = kDefaultSandboxMemory;
   bool strict = false;       // what remote clients ask for and is not there is refused loudly

@@ -13,6 +13,7 @@
 #include "node/journal/action_journal.h"
 #include "node/journal/program_files.h"
 #include "storage/breakpoint_file.h"
+#include "storage/conversion/directory.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/directory_cleanup.h"
@@ -46,8 +47,7 @@ NamePatterns names_in_cluster_directory(const ClusterDirectory& directory) {
                         "requests.sock",
                         "failpoints",
                         "missing-commands",
-                        "conversion",
-                        "format-+([0-9])",
+                        std::string(conversion::kCommitMarker),
                         "observed-+([0-9]).fsobs",
                         "dump-" + repeated_hex_digit(8) + ".fsrec",
                         "scenario-" + repeated_hex_digit(16),
@@ -117,7 +117,8 @@ std::vector<fs::path> owned_top_entries(const ClusterDirectory& directory) {
 }  // namespace
 
 bool is_member_file(const fs::path& path) {
-  static const NamePatterns kNames = {"db?(.synced|.aside)",
+  static const NamePatterns kNames = {"db?(.synced|.aside|.converted)",
+                                      std::string(conversion::kOldStorePrefix) + "+([0-9])*([+])",
                                       "being-formatted",
                                       "lock",
                                       "run.json",

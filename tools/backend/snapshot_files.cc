@@ -8,9 +8,11 @@
 
 #include "cluster/base/units.h"
 #include "node/journal/action_journal.h"
+#include "storage/conversion/directory.h"
 #include "storage/observations.h"
 #include "storage/posix_file.h"
 #include "storage/recording.h"
+#include "tools/backend/older_stores.h"
 #include "tools/backend/owned_files.h"
 #include "tools/backend/snapshot_manifest.h"
 #include "tools/base/draft.h"
@@ -53,6 +55,7 @@ std::vector<fs::path> state_in(const fs::path& folder) {
     if (!is_member_file(entry.path())) continue;
     const std::string name = entry.path().filename().string();
     const bool is_history = name.starts_with("node.log") || name.starts_with("volume.log") ||
+                            name.starts_with(conversion::kOldStorePrefix) ||
                             name.ends_with(kRecordingExtension) ||
                             name.ends_with(kObservationsExtension);
     if (!is_history && name != "lock" && name != "run.json") paths.push_back(entry.path());
@@ -261,7 +264,9 @@ void stage_snapshot_files(const ClusterDirectory& directory, const std::string& 
     require_space_for_copy(snapshot, directory.path(), CopyPurpose::kRestore);
     make_directories(staged);
     copy_state(snapshot, staged);
-    if (!directory.description().value().is_virtual) sync_state(staged);
+    if (directory.description().value().is_virtual) return;
+    convert_older_snapshot(directory, snapshot, staged);
+    sync_state(staged);
   });
   guard.keep();
 }

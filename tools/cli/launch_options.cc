@@ -186,6 +186,7 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   options.outside = outside(arguments);
   options.netns = arguments.flag("--netns");
   options.without = arguments.all("--without");
+  if (arguments.given("--force-quorum")) options.forced_node = arguments.text("--force-quorum");
   options.winrm = winrm_asked(arguments);
   options.sandbox_memory = sandbox_memory(arguments);
   if (arguments.given("--sandbox-memory") && !options.winrm && !arguments.given("--script")) {
@@ -258,6 +259,9 @@ std::vector<Argument> up_arguments() {
              "identifiers"),
       flag("--fresh", "Delete the cluster's existing data and create a new cluster"),
       repeated_option("--without", "NODE", "Do not start this node; may be repeated"),
+      option("--force-quorum", "NODE",
+             "Convert the cluster of an older release from this node's copy of the cluster "
+             "database, without a quorum of copies. Changes that this copy lacks are lost"),
       repeated_option("--set", "NAME=VALUE", "Set a property of a new cluster; may be repeated"),
       option("--profile", "RELEASE",
              "Create the cluster with the defaults of Windows Server 2012R2, 2016, 2019, 2022 or "

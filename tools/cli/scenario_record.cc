@@ -24,10 +24,10 @@ using scenario::Scenario;
 
 // The log of the node that has got furthest, as far as it is agreed. The cluster may be down.
 scenario::Session session_of(const ClusterDirectory& directory) {
-  const Recording furthest = newest_store_content(directory);
+  const StoreContent furthest = newest_store_content(directory);
   scenario::Session session;
-  session.bootstrap = furthest.config().bootstrap;
-  const Recovered& recovered = furthest.recovered();
+  session.bootstrap = furthest.identity.bootstrap;
+  const Recovered& recovered = furthest.recovered;
   for (const EntryPtr& entry : recovered.entries) {
     if (entry->index() <= recovered.applied) session.entries.push_back(entry);
   }

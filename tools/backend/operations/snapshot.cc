@@ -6,10 +6,10 @@
 
 #include "cluster/base/units.h"
 #include "node/base/time_text.h"
+#include "storage/store.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/client/tasks.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/members.h"
 #include "tools/backend/operations/recovery.h"
@@ -25,21 +25,6 @@ namespace {
 // The files of saved VMs can be as large as their memory.
 constexpr std::chrono::minutes kCopyLimit{10};
 
-// A snapshot that an older release stored may have no marks, so the cluster performs a cold start.
-// This is a state that a cold start can lose, and the request that brings it back.
-struct LostState {
-  const char* type;
-  const char* path;
-  const char* saved;
-  const char* method;
-};
-// In order. A paused VM has to be started first.
-constexpr LostState kLostStates[] = {{"vm", "/v1/vms/", "Running", "/start"},
-                                     {"vm", "/v1/vms/", "Paused", "/start"},
-                                     {"vm", "/v1/vms/", "Paused", "/pause"},
-                                     {"role", "/v1/groups/", "Online", "/online"},
-                                     {"node", "/v1/nodes/", "Paused", "/pause"}};
-
 // Returns the state of each object by its name. A role is a group without a VM.
 json::object states_of(Client& client, const std::string& type) {
   const json::value rows =
@@ -50,23 +35,6 @@ json::object states_of(Client& client, const std::string& type) {
     states[text_in(row.as_object(), "name")] = enum_name_in(row.as_object(), "state");
   }
   return states;
-}
-
-void restore_lost_states(Client& client, const json::object& manifest) {
-  for (const LostState& lost : kLostStates) {
-    std::vector<std::uint64_t> tasks;
-    const json::object present = states_of(client, lost.type);
-    for (const auto& [name, saved] : object_in(manifest, lost.type)) {
-      const std::string state = text_in(present, optional_key(name));
-      const bool has_started = state == "Running" && std::string_view(lost.method) == "/start";
-      if (saved != lost.saved || saved == state.c_str() || has_started) continue;
-      tasks.push_back(
-          task_in(client.write("POST", lost.path + percent_encoded(name) + lost.method)));
-    }
-    for (const std::uint64_t task : tasks) {
-      if (task != 0) require_success(wait_for_task(client, task));
-    }
-  }
 }
 
 void copy_databases(Client& client, const std::string& name) {
@@ -196,7 +164,7 @@ json::object save_snapshot(Client& client, const std::string& name) {
     if (!process_of_node(directory, node_name(member))) stopped.emplace_back(node_name(member));
   }
   manifest["stopped"] = std::move(stopped);
-  manifest["has_marks"] = true;
+  manifest["store_format"] = kStoreFormat;
   const DraftGuard guard(snapshot_draft(directory, name));
   copy_databases(client, name);
   commit_snapshot_draft(directory, name, manifest);
@@ -217,7 +185,6 @@ json::object reset_to_snapshot(Client& client, const std::string& name) {
   // In lockstep, a run repeats only if the same nodes get the same requests before it.
   client.prefer(directory.nodes().front());
   require_rest(client, "The reset has not finished");
-  if (!manifest.contains("has_marks")) restore_lost_states(client, manifest);
   return snapshot_row(name, manifest);
 }
 

@@ -5,6 +5,7 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/fault/named_hit.h"
 #include "cluster/state/cluster_state.h"
+#include "storage/store.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/operations/store_dump.h"
@@ -61,12 +62,6 @@ Incarnation last_joined(const Recovered& database, NodeId node) {
   const ClusterState state = ClusterState::from_rows(database.rows);
   const pb::Node* const row = state.node(node);
   return row == nullptr ? 0 : row->incarnation();
-}
-
-bool was_opened_by(const Recovered& database, Incarnation process) {
-  const std::uint64_t start = start_of(process);
-  return start != 0 && start <= database.starts.size() &&
-         database.starts[start - 1].instance == instance_of(process);
 }
 
 }  // namespace

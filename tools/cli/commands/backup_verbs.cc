@@ -1,6 +1,8 @@
 // The commands `backup` and `restore`, which copy the cluster database to and from a file.
 #include "cluster/member/forced_quorum.h"
 #include "storage/backup.h"
+#include "storage/conversion/database.h"
+#include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/computer_records.h"
 #include "tools/backend/operations/store_content.h"
@@ -22,11 +24,10 @@ int back_up(Context& context, const Arguments& arguments) {
   const std::string file = arguments.text("FILE");
   const OperationLock lock = lock_snapshots(context.directory());
   const OutputFile output(file, kBackupKind);
-  const Recording content = newest_store_content(context.directory());
-  Recovered backup = content.recovered();
-  add_backup_rows(backup, read_computer_records(context.directory()));
-  output.write(encode_recording_start(content.config(), backup, 0));
-  const std::string node = context.names().node(content.config().self);
+  StoreContent backup = newest_store_content(context.directory());
+  add_backup_rows(backup.recovered, read_computer_records(context.directory()));
+  output.write(encode_store(backup));
+  const std::string node = context.names().node(backup.identity.node);
   if (context.json()) {
     context.output().data(json::object{{"file", file}, {"node", node}});
   } else {
@@ -51,15 +52,15 @@ int restore_backup(Context& context, const Arguments& arguments) {
   const ClusterDescription description = context.description();
   const std::string file = arguments.text("FILE");
   const OperationLock lock = lock_snapshots(directory);
-  const Result<Recording> backup =
-      read_backup(file, newest_store_content(directory).config().bootstrap);
+  const Result<Recording> backup = read_backup(file, bootstrap_in(directory));
   if (!backup) fail(backup.error());
-  Recovered database = backup.value().recovered();
-  const ComputerRecords computers = take_backup_rows(database);
-  const NodeId node = node_to_restore(directory, database);
+  StoreContent stored = backup.value().store();
+  const ComputerRecords computers = take_backup_rows(stored.recovered);
+  const Result<StoreContent> database = conversion::converted(std::move(stored));
+  if (!database) fail(database.error());
+  const NodeId node = node_to_restore(directory, database.value().recovered);
   const DraftGuard guard(directory.backup_file());
-  replace_file(directory.backup_file(),
-               encode_recording_start(backup.value().config(), database, 0));
+  replace_file(directory.backup_file(), encode_store(database.value()));
   perform(context.client(), control::restore_from_backup, node);
   replace_computer_records(directory, computers);
   const std::string name = context.names().node(node);

@@ -49,11 +49,9 @@ std::vector<NodeId> outdated_members(const ClusterDirectory& directory) {
   return outdated;
 }
 
-// The nodes of older releases know no repairs.
 void wait_for_repairs(Client& client) {
   const auto is_repairing = [](const json::value& volume) {
-    const json::value* percent = volume.as_object().if_contains("repair_percent");
-    return percent != nullptr && !percent->is_null();
+    return !volume.at("repair_percent").is_null();
   };
   const auto are_repaired = [&] {
     const json::value volumes = client.get("/v1/volumes");
@@ -74,16 +72,7 @@ int upgrade(Context& context, const Arguments&) {
     context.output().message(context.names().node(member) + " is running the new version.");
     upgraded.emplace_back(context.names().node(member));
   }
-  if (!poll_until_true(client.limit(), [&] {
-        return cluster_setting(client, "ClusterFunctionalLevel") >= kFunctionalLevel;
-      })) {
-    fail(Code::kTimeout,
-         "Every member is running this version, but the leader has not received heartbeats from "
-         "all of them.",
-         "See what is missing: failsim explain quorum");
-  }
-  context.output().message("Every member is running this version; the functional level is " +
-                           std::to_string(kFunctionalLevel) + ".");
+  context.output().message("Every member is running this version.");
   if (context.json()) {
     context.output().data(
         json::object{{"upgraded", upgraded}, {"functional_level", kFunctionalLevel}});
@@ -95,8 +84,8 @@ int upgrade(Context& context, const Arguments&) {
 
 std::vector<Verb> upgrade_verbs() {
   return {{"upgrade",
-           "Perform a rolling upgrade to this version of failsim. The nodes restart one at a time "
-           "while the VMs keep running",
+           "Perform a rolling upgrade to this version of failsim, if it has the same formats. The "
+           "nodes restart one at a time while the VMs keep running",
            {},
            "  failsim upgrade\n",
            upgrade}};
