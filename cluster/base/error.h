@@ -102,7 +102,6 @@ std::span<const DeclaredError> declared_errors();
 
 // "ERROR_<number>" for one that is not declared.
 std::string code_name(Code code);
-// Knows former names, too.
 std::optional<Code> code_named(std::string_view name);
 int exit_code(Code code);
 unsigned http_status(Code code);

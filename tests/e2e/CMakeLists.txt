@@ -8,6 +8,7 @@ add_executable(e2e_test
   command_line_test.cc
   changed_cluster.cc
   computer_records_test.cc
+  conversion_test.cc
   endurance_test.cc
   exit_with_test.cc
   failpoint_test.cc
@@ -64,12 +65,16 @@ add_executable(e2e_test
   user_files_test.cc
   virtual_cluster_test.cc)
 target_link_libraries(e2e_test PRIVATE failsim_cli leftovers volume_lib whatif_trial OpenSSL::SSL project_options
-  GTest::gtest GTest::gtest_main)
+  RocksDB::rocksdb-shared GTest::gtest GTest::gtest_main)
 target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:failsim>"
   FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
+  FAILSIM_NODE_PROGRAM="$<TARGET_FILE:failsim-node>"
+  KILL_AT_STEP_LIBRARY="$<TARGET_FILE:kill_at_step>"
   MISSING_SYNC_LIBRARY="$<TARGET_FILE:missing_sync>"
   OLD_STORES="${CMAKE_CURRENT_SOURCE_DIR}/stores")
-add_dependencies(e2e_test failsim failsim-node missing_sync)
+add_library(kill_at_step MODULE kill_at_step.cc)
+target_link_libraries(kill_at_step PRIVATE project_options ${CMAKE_DL_LIBS})
+add_dependencies(e2e_test failsim failsim-node kill_at_step missing_sync)
 gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep*" PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
 # The deep tests that this filter leaves out are registered below.
 gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "Deep*-Deep/*:DeepRunClock.*:DeepMigrationForecast.*"

@@ -28,6 +28,11 @@ scenario::Session session_of(const ClusterDirectory& directory) {
   scenario::Session session;
   session.bootstrap = furthest.identity.bootstrap;
   const Recovered& recovered = furthest.recovered;
+  if (recovered.log_start.index() != 0) {
+    fail(Code::kInvalidData, "The Raft log no longer starts at its first entry.",
+         "A session can be recorded only until the cluster first compacts its Raft log, and not "
+         "after an import or a conversion.");
+  }
   for (const EntryPtr& entry : recovered.entries) {
     if (entry->index() <= recovered.applied) session.entries.push_back(entry);
   }
