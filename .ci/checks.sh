@@ -114,7 +114,7 @@ part_bench() {
   grep -q '"value"' <<<"$rows"
 }
 
-releases=(990375aa 1bf982ad)
+releases=(1bf982ad 216707d4)
 build_for_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/build-release" "$release"; done; }
 part_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/upgrade" "$release"; done; }
 

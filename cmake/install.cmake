@@ -13,8 +13,8 @@ add_custom_command(OUTPUT ${made}/failsim.1.gz
   DEPENDS failsim VERBATIM)
 add_custom_command(OUTPUT ${made}/changelog.gz
   COMMAND ${CMAKE_COMMAND} -E make_directory ${made}
-  COMMAND sh -c "gzip -9n < \"$1\" > \"$2\"" sh ${PROJECT_SOURCE_DIR}/cmake/changelog ${made}/changelog.gz
-  DEPENDS ${PROJECT_SOURCE_DIR}/cmake/changelog VERBATIM)
+  COMMAND sh -c "\"$1\" | gzip -9n > \"$2\"" sh ${PROJECT_SOURCE_DIR}/cmake/debian-changelog ${made}/changelog.gz
+  DEPENDS ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${PROJECT_SOURCE_DIR}/cmake/debian-changelog VERBATIM)
 add_custom_target(installed_files ALL DEPENDS ${made}/failsim.1.gz ${made}/changelog.gz)
 install(FILES ${made}/failsim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 add_dependencies(installed_files openapi_file)
@@ -33,6 +33,7 @@ install(FILES ${PROJECT_SOURCE_DIR}/cmake/failsim@.service DESTINATION lib/syste
 set(data ${CMAKE_INSTALL_DATADIR}/failsim)
 set(shared_files
   README.md
+  CHANGELOG.md
   docs
   tests/examples=${CMAKE_INSTALL_DOCDIR}/examples
   tests/scenarios=${data}/scenarios

@@ -43,7 +43,8 @@ std::vector<const StoreContent*> stores_that_are_not_stale(std::span<const Store
   std::vector<const StoreContent*> fresh;
   for (const StoreContent& store : stores) {
     const Incarnation process = joined[store.identity.store_id];
-    const bool knows_process = start_of(process) == 0 || was_opened_by(store.recovered, process);
+    const bool knows_process =
+        failsim::start_of(process) == 0 || was_opened_by(store.recovered, process);
     if (knows_process && !store.identity.is_retired) fresh.push_back(&store);
   }
   return fresh;

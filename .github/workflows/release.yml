@@ -101,5 +101,5 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          sed '1d; /^ -- /Q' cmake/changelog |
+          sed '1,/^## /d; /^## /Q' CHANGELOG.md |
             gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file - build/assets/*

@@ -204,9 +204,8 @@ void apply_cancel_task(Change& change, const pb::Request::CancelTask& request) {
                  "Task " + std::to_string(task->id()) + " (" + task->kind() + " of " +
                      task->object() + ") " +
                      (task->complete() ? "has ended." : "cannot be canceled."),
-                 knows_work ? "You can cancel a migration before its Move phase, a storage move, "
-                              "and a boot, save, restore or merge that is still in progress."
-                            : "Only a migration that has not reached Move can be canceled."});
+                 "You can cancel a migration before its Move phase, a storage move, "
+                 "and a boot, save, restore or merge that is still in progress."});
 }
 
 }  // namespace failsim

@@ -249,6 +249,7 @@ void apply_set_property(Change& change, const pb::Request::SetProperty& request)
   }
   const std::string object =
       request.object().empty() ? request.kind() : request.kind() + "/" + request.object();
+  const bool is_long = is_hardware_json(property) && is_long_json(value.value().text());
   change.event("property", object)
       .replaces(previous)
       .text("name", property)

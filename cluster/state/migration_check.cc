@@ -117,7 +117,7 @@ void Check::place() {
   const planner::Way way = may_be_off() ? planner::Way::kOwnership
                            : is_live()  ? planner::Way::kLiveMigration
                                         : planner::Way::kStopAndStart;
-  planner::Demand demand(state_, &vm_, pb::TRIGGER_MOVE, way, version_);
+  planner::Demand demand(state_, &vm_, pb::TRIGGER_MOVE, way);
   demand.ignores_lock = asked_.ignore_locked();
   const std::vector<planner::Refusal> refusals = planner::refusals(demand, target_);
   const auto about_group = std::ranges::find_if(refusals, [](const planner::Refusal& refusal) {

@@ -10,13 +10,12 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 install -D -t "$scratch/tools/dev" "$root"/tools/dev/{version,*.sh}
 cd "$scratch"
-mkdir cmake
 unset "${!GIT_@}"
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1 GIT_COMMITTER_DATE=2030-01-01T00:00:00Z
 
 declare_versions() {
   echo "project(failsim VERSION $1 LANGUAGES CXX)" >CMakeLists.txt
-  echo "failsim ($2) stable; urgency=medium" >cmake/changelog
+  printf '# Changelog\n\n## %s (2030-01-01)\n' "$2" >CHANGELOG.md
 }
 commit() { git add . && git -c user.name=test -c user.email=test@test.invalid commit --quiet --allow-empty -m change; }
 
@@ -54,7 +53,7 @@ expect_refusal 'not the release v1.9.0' v1.9.0
 commit
 expect_newer '1.9.0\+git20300101000000.3.g[0-9a-f]+'
 declare_versions 1.10.0 1.9.0
-expect_refusal 'cmake/changelog begins with (1.9.0)'
+expect_refusal 'CHANGELOG.md begins with 1.9.0'
 declare_versions 1.10.0 1.10.0
 commit
 expect_newer '1.10.0~git.*'
