@@ -61,8 +61,9 @@ TEST_F(UserFiles, APurgeRemovesEveryFileOfTheClusterAndNoOther) {
                             "node add", "fault inject kill node-2"})
     object(words);
   put_own_files();
-  put(directory_ / "conversion/node-1/db/CURRENT");
-  put(directory_ / "format-13/node-1/db/CURRENT");
+  put(directory_ / "conversion");
+  put(directory_ / "node-1/db.converted/CURRENT");
+  put(directory_ / "node-1/db.before-format-15/CURRENT");
   put(directory_ / "node-1/run.json.new");
   object("down --purge");
   foreground->wait();

@@ -104,7 +104,7 @@ function Remove-VM {
         Invoke-OnHyperV $PSCmdlet VirtualMachine -From $VM {
             param([object] $machine)
             if (-not (Confirm-Change $PSCmdlet $machine -Ask)) { return }
-            Remove-VirtualMachine $machine @{}
+            Remove-VirtualMachine $machine
             if ($Passthru) { $machine }
         }
     }

@@ -53,10 +53,10 @@ function Get-Hardware([object] $Object) {
 }
 
 # Scripts delete the files of a VM after the VM, so its objects keep their last hardware.
-function Remove-VirtualMachine([object] $Machine, [hashtable] $Body) {
+function Remove-VirtualMachine([object] $Machine) {
     $origin = Get-Origin $Machine
     $hardware = Invoke-Api $origin.Connection GET objects, hardware, $origin.Row.name
-    Remove-ClusterObject $Machine vms $Body
+    Remove-ClusterObject $Machine vms
     foreach ($entry in $origin.Connection.VmObjects[$origin.Row.vm_id]) {
         (Get-Origin $entry.Key).LastHardware = $hardware
     }
