@@ -30,9 +30,9 @@ Task<TaskId> begin_drain(Cluster& cluster, NodeId node, bool takes_offline) {
   co_return found == rows.end() ? 0 : found->drain;
 }
 
-Task<Deadline> drain_deadline(Cluster& cluster, Duration limit) {
+Task<Deadline> drain_deadline(Cluster& cluster) {
   const auto minutes = static_cast<Duration>(co_await cluster.setting("ShutdownTimeoutInMinutes"));
-  co_return Deadline(cluster, std::min(limit, 60 * kSecond * minutes));
+  co_return Deadline(cluster, std::min(Deadline::kNoLimit, 60 * kSecond * minutes));
 }
 
 // Returns why VMs remain on the node, or an empty string.
@@ -48,11 +48,11 @@ Task<std::string> wait_for_drain(Cluster& cluster, TaskId drain, Deadline deadli
 
 }  // namespace
 
-Task<std::string> drain_for_stop(Cluster& cluster, NodeId node, Duration limit) {
+Task<std::string> drain_for_stop(Cluster& cluster, NodeId node) {
   try {
     if (is_witness(node) || !cluster.quorum().is_led) co_return "";
     if (co_await cluster.setting("DrainOnShutdown") == 0) co_return "";
-    const Deadline deadline = co_await drain_deadline(cluster, limit);
+    const Deadline deadline = co_await drain_deadline(cluster);
     const TaskId drain = co_await begin_drain(cluster, node, true);
     co_return co_await wait_for_drain(cluster, drain, deadline);
   } catch (const Failure& failure) {
@@ -62,7 +62,7 @@ Task<std::string> drain_for_stop(Cluster& cluster, NodeId node, Duration limit) 
 
 Task<std::string> drain_for_upgrade(Cluster& cluster, NodeId node) {
   if (is_witness(node)) co_return "";
-  const Deadline deadline = co_await drain_deadline(cluster, Deadline::kNoLimit);
+  const Deadline deadline = co_await drain_deadline(cluster);
   const TaskId drain = co_await begin_drain(cluster, node, false);
   co_return co_await wait_for_drain(cluster, drain, deadline);
 }
@@ -76,7 +76,7 @@ Task<> take_groups_offline(Cluster& cluster, bool computers_stay_on) {
   for (const NodeRow& row : rows) {
     if (!row.is_paused) co_await cluster.ask(pause_until_start(row.id, false, false));
   }
-  const Deadline deadline = co_await drain_deadline(cluster, Deadline::kNoLimit);
+  const Deadline deadline = co_await drain_deadline(cluster);
   std::vector<TaskId> tasks;
   tasks.reserve(rows.size());
   for (const NodeRow& row : rows) tasks.push_back(co_await begin_drain(cluster, row.id, true));

@@ -93,7 +93,7 @@ Task<NodeOutcome> stop_node(Cluster& cluster, StopNode stop) {
     if (takes_part && shutdown.protects_quorum) refusal = request::needed_for_quorum(outcome.name);
     const Cluster::Lock announcement = co_await announce_stop(cluster, member, refusal);
     if (takes_part && !shutdown.delay)
-      outcome.drain_problem = co_await drain_for_stop(cluster, member, stop.drain_limit);
+      outcome.drain_problem = co_await drain_for_stop(cluster, member);
     const Cluster::Lock confirmation = co_await confirm_stop(cluster, member, refusal);
     if (stop.only_service) {
       co_await stop_service(cluster, member, shutdown.protects_quorum);

@@ -20,7 +20,6 @@ struct StopNode {
   std::string name;
   node::Power::Shutdown shutdown = {.protects_quorum = true};
   bool only_service = false;
-  Duration drain_limit = Deadline::kNoLimit;
 };
 
 struct NodeOutcome {

@@ -10,7 +10,7 @@ namespace failsim::scenario {
 namespace {
 
 constexpr const char* kLintHead =
-    "failsim: 1\nvms:\n  web: {memory: 16MiB, owner: node-1, working-set: 4MiB}\n";
+    "failsim: 2\nvms:\n  web: {memory: 16MiB, owner: node-1, working-set: 4MiB}\n";
 
 std::vector<std::string> problems_of(const std::string& text) {
   const Reading reading = read_yaml(kLintHead + text);
