@@ -58,7 +58,8 @@ def test_ssh(lab, sshd, powershell):
 def test_a_key_without_a_role_may_only_read(lab, powershell):
     """ssh: a forced command without --role changes nothing"""
     def serve(command):
-        return lab.run("failsim", "--dir", lab.directory, "ssh-command", environment={"SSH_ORIGINAL_COMMAND": command})
+        return lab.run("failsim", "--dir", lab.directory, "ssh-command", input="",
+                       environment={"SSH_ORIGINAL_COMMAND": f'powershell -NoProfile -Command "{command}"'})
 
     assert serve("(Get-ClusterNode).Count").stdout == "3\n"
     for change in "Suspend-ClusterNode node-3", "Remove-ClusterNode node-3 -Force":
