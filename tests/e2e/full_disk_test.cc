@@ -44,7 +44,6 @@ TEST_F(FullDisk, DoesNotPreventReadingOrStopping) {
         f backup elsewhere.backup
         grep -q ledger elsewhere.backup
         f export | grep ledger
-        f whatif -o json | grep ledger
         f snapshot list
         f explain incident
       }
@@ -52,6 +51,7 @@ TEST_F(FullDisk, DoesNotPreventReadingOrStopping) {
       f vm create ledger --modelled --memory 64MiB
       fill
       f status | grep ledger
+      f whatif -o json | grep ledger
       read_all
       f down
       fill

@@ -14,7 +14,7 @@ constexpr off_t kReserveStepBytes = 4096;
 constexpr off_t kReserveBytes = 16 * kReserveStepBytes;  // The files of 64 nodes fit in this.
 constexpr std::chrono::milliseconds kStateRetryPause{250};
 
-// Some file systems lack O_TMPFILE. If this fails, the first write reports the same cause.
+// Some file systems lack O_TMPFILE. If this fails, there is no reserve until the next write.
 FileDescriptor open_unnamed_file(const fs::path& directory) {
   std::string path = directory / "reserve-XXXXXX";
   FileDescriptor file(::mkostemp(path.data(), O_CLOEXEC));
@@ -33,8 +33,8 @@ std::optional<Failure> failure_of_write(const StateFiles::Write& write) {
 
 }  // namespace
 
-StateFiles::StateFiles(const fs::path& directory, std::vector<Write> writes)
-    : writes_(std::move(writes)), reserve_(open_unnamed_file(directory)) {}
+StateFiles::StateFiles(fs::path directory, std::vector<Write> writes)
+    : directory_(std::move(directory)), writes_(std::move(writes)) {}
 
 std::optional<Failure> StateFiles::write() {
   std::optional<Failure> first;
@@ -55,13 +55,16 @@ void StateFiles::mark_stale() {
 
 // It takes as much as the disk has left.
 void StateFiles::fill_reserve() {
+  if (reserve_.get() < 0) reserve_ = open_unnamed_file(directory_);
   while (reserved_bytes_ < kReserveBytes &&
          ::posix_fallocate(reserve_.get(), reserved_bytes_, kReserveStepBytes) == 0)
     reserved_bytes_ += kReserveStepBytes;
 }
 
+// Closing the file also frees its inode.
 bool StateFiles::release_reserve() {
-  return std::exchange(reserved_bytes_, 0) > 0 && ::ftruncate(reserve_.get(), 0) == 0;
+  reserved_bytes_ = 0;
+  return std::exchange(reserve_, FileDescriptor()).get() >= 0;
 }
 
 }  // namespace failsim::cli

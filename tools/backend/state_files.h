@@ -22,7 +22,7 @@ class StateFiles {
   // Writes the current content of one file, or throws a Failure.
   using Write = std::function<void()>;
 
-  StateFiles(const fs::path& directory, std::vector<Write> writes);
+  StateFiles(fs::path directory, std::vector<Write> writes);
 
   // Tries every write, because the files can be on different disks. Returns the first failure.
   std::optional<Failure> write();
@@ -35,6 +35,7 @@ class StateFiles {
   void fill_reserve();
   bool release_reserve();
 
+  const fs::path directory_;
   const std::vector<Write> writes_;
   FileDescriptor reserve_;  // This file has no name, so its space is freed with the process.
   off_t reserved_bytes_ = 0;
