@@ -5,6 +5,7 @@
 #include "cluster/raft/log.h"
 #include "cluster/state/core_groups.h"
 #include "cluster/state/row_key.h"
+#include "cluster/vm/vm_state.h"
 #include "storage/conversion/database.h"
 #include "storage/conversion/older.pb.h"
 #include "storage/conversion/rows.h"
