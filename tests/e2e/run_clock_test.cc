@@ -14,6 +14,7 @@
 #include "tests/e2e/running_cluster.h"
 #include "tools/analysis/sweep/faults/interceptor.h"
 #include "tools/analysis/sweep/program/command_program.h"
+#include "tools/analysis/sweep/secrets.h"
 #include "tools/backend/client/lockstep_client.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/launcher.h"
@@ -64,8 +65,9 @@ class RunClockTest : public ClusterTest {
       }
     });
     const std::string alias = "failsim() { '" FAILSIM_PROGRAM "' --dir \"$DIR\" \"$@\"; }; ";
-    cli::sweep::ProgramEnd end = cli::sweep::run_command(
-        {"sh", "-ec", alias + script}, {{"DIR", directory_.string()}}, 1h, *clock_, base_);
+    cli::sweep::ProgramEnd end =
+        cli::sweep::run_command({"sh", "-ec", alias + script}, {{"DIR", directory_.string()}}, 1h,
+                                *clock_, base_, secrets_);
     interceptor.stop();
     return end;
   }
@@ -135,6 +137,7 @@ class RunClockTest : public ClusterTest {
   const std::int64_t start_time_ns_ = cli::default_start_time_ns();
   std::optional<cli::Client> sweep_;
   std::optional<cli::sweep::RunClock> clock_;
+  cli::sweep::Secrets secrets_;
   std::mutex mutex_;
   Log log_;
 };
@@ -204,7 +207,7 @@ TEST_F(RunClockTest, FollowsRealTimeForAProgramThatDoesNotShareTheClock) {
   launch(true);
   const std::string fifo = shell_word((base_ / "fifo").string());
   const auto end = cli::sweep::run_command({"sh", "-c", "mkfifo " + fifo + "; read line < " + fifo},
-                                           {}, 100ms, *clock_, base_);
+                                           {}, 100ms, *clock_, base_, secrets_);
   EXPECT_EQ(end.stopped, cli::sweep::StopReason::kTimeLimit);
   EXPECT_FALSE(end.is_time_exact);
 }

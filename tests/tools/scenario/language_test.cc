@@ -187,7 +187,7 @@ TEST(Language, ChecksAHoldDuringItsStepsAndNoLonger) {
 
 TEST(Language, ShowsTheStepsAndEventsBeforeAFailure) {
   const Outcome outcome = run_text(
-      2, kWeb + "steps:\n  - fault: kill node-2\n  - hold: vm(web).owner == node-2\n    for: 9s\n");
+      kWeb + "steps:\n  - fault: kill node-2\n  - hold: vm(web).owner == node-2\n    for: 9s\n");
   EXPECT_EQ(cause_of(outcome), "a condition that had to hold became false");
   ASSERT_GE(outcome.lead_up.size(), 3u);
   EXPECT_EQ(outcome.lead_up[0], "0.000 s  fault: kill node-2");
