@@ -84,7 +84,7 @@ TEST_F(FailedRestore, IsRepeatedUntilItsFilesCanBeWritten) {
   cli::remove_file(obstacle);
   cli::make_directories(obstacle);
   expect_refused("reset --to start", 1, Code::kWriteFault);
-  expect_refused("fault inject freeze node-1", exit_code(Code::kNotReady), Code::kNotReady);
+  expect_refused("node start node-1", exit_code(Code::kNotReady), Code::kNotReady);
   cli::fs::remove(obstacle);
   ASSERT_TRUE(poll_until_true([this] { return cli::fs::exists(cluster().endpoints_file()); }));
   EXPECT_TRUE(array("vm list").empty());
