@@ -9,28 +9,21 @@
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
-#include "cluster/hardware/stored_json.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/vm_hardware.h"
 
 namespace failsim {
 namespace {
 
-// Disks cannot change while the cluster keeps invalid JSON from its creation.
-Result<std::string> disk_path(const ClusterState& state, const std::string& typed) {
-  if (state.is_set(ObjectKind::kCluster, "", kDisksJson)) return created_disks(state).error();
-  return parse_path(typed, first_volume(state));
-}
-
 Result<std::string> unused_disk_path(const ClusterState& state, const std::string& typed) {
-  Result<std::string> path = disk_path(state, typed);
+  Result<std::string> path = parse_path(typed, first_volume(state));
   if (!path || !find_disk(state, path.value())) return path;
   return Error{Code::kFileExists, "The file '" + path.value() + "' exists.",
                "Choose another path."};
 }
 
 Result<DiskFile> existing_disk(const ClusterState& state, const std::string& typed) {
-  const Result<std::string> path = disk_path(state, typed);
+  const Result<std::string> path = parse_path(typed, first_volume(state));
   if (!path) return path.error();
   std::optional<DiskFile> file = find_disk(state, path.value());
   if (!file) return no_such_disk(path.value());

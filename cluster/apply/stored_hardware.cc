@@ -40,7 +40,6 @@ std::optional<Error> write_hardware_json(ClusterState& state, const std::string&
     if (!disks) return disks.error();
     for (const auto& [key, row] : SharedMap(state.disks())) state.erase_disk(key);
     for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
-    state.erase_property(ObjectKind::kCluster, "", property);
     return std::nullopt;
   }
   pb::Hardware hardware = hardware_row(state, object);

@@ -128,10 +128,11 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
     assert(value.ok());
     state.put_property(ObjectKind::kCluster, "", spec->name, value.value());
   }
+  // A stored bootstrap may contain invalid JSON, which describes no disks.
   if (Result<std::vector<pb::Disk>> disks = created_disks(state)) {
-    state.erase_property(ObjectKind::kCluster, "", kDisksJson);
     for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
   }
+  state.erase_property(ObjectKind::kCluster, "", kDisksJson);
   pb::Cluster bounded = state.cluster();
   bounded.set_lease_bound_ns(state.detection_time());
   state.put(std::move(bounded));

@@ -80,9 +80,7 @@ std::vector<DiskFile> all_disks(const ClusterState& state) {
   for (const auto& [name, vm] : state.vms()) {
     if (std::optional<DiskFile> own = own_disk_of(state, *vm)) files.push_back(*std::move(own));
   }
-  if (const Result<std::vector<pb::Disk>> created = created_disks(state)) {
-    for (const pb::Disk& disk : created.value()) files.push_back({disk, file_bytes_of(disk)});
-  }
+  for (const auto& [key, disk] : state.disks()) files.push_back({*disk, file_bytes_of(*disk)});
   return files;
 }
 

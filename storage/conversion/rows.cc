@@ -83,7 +83,7 @@ void convert_hardware_json(Change& change) {
     const ObjectKind kind = property == kDisksJson ? ObjectKind::kCluster : ObjectKind::kVm;
     for (const std::string& object : state.objects_with(kind, property)) {
       const std::string text = state.stored_property(kind, object, property)->text();
-      if (kind == ObjectKind::kVm) state.erase_property(kind, object, property);
+      state.erase_property(kind, object, property);
       const std::optional<Error> error = write_hardware_json(state, object, property, text);
       if (!error) continue;
       change.event("hardware-invalid", object.empty() ? "cluster" : "vm/" + object)

@@ -77,6 +77,12 @@ TEST_F(Cluster, UpRefusesADirectoryWhoseClusterRuns) {
   expect_refused("up --detach --set SameSubnetDelay=500", 64, Code::kInvalidParameter);
 }
 
+TEST_F(Cluster, UpRefusesAnInvalidListOfDisksBeforeItReplacesACluster) {
+  ASSERT_EQ(run("down").exit, 0);
+  expect_refused("up --detach --fresh --set VirtualHardDisks=nonsense", 64, Code::kInvalidData);
+  EXPECT_TRUE(cli::fs::exists(cluster().node(1) / "db"));
+}
+
 TEST_F(Cluster, ANodeWhoseDirectoryIsGoneIsNotStartedOnAnEmptyOne) {
   run("node kill node-3");
   const cli::fs::path kept = cluster().node(3).string() + "-kept";

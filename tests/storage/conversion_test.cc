@@ -141,6 +141,14 @@ TEST_F(OlderStoreTest, KeepsInvalidHardwareInAnEvent) {
   EXPECT_TRUE(stored_text(reason_of(*state.events().begin()->second)).ends_with("{unfinished"));
 }
 
+TEST_F(OlderStoreTest, KeepsAnInvalidListOfDisksInAnEvent) {
+  state_.put_property(ObjectKind::kCluster, "", "VirtualHardDisks", Value::sz("{unfinished"));
+  const ClusterState state = result();
+  EXPECT_EQ(state.stored_property(ObjectKind::kCluster, "", "VirtualHardDisks"), nullptr);
+  ASSERT_EQ(state.events().size(), 1u);
+  EXPECT_TRUE(stored_text(reason_of(*state.events().begin()->second)).ends_with("{unfinished"));
+}
+
 TEST_F(OlderStoreTest, ReadsTheCodeOfAReasonFromItsText) {
   const Why reason = why_at(Why::NODE_NOT_UP, "node-1");
   pb::EventRecord event;

@@ -19,6 +19,7 @@
 #include "cluster/base/random.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/hardware/stored_json.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
 #include "cluster/property/realistic.h"
@@ -68,6 +69,10 @@ pb::Bootstrap::Property parse_property(const std::string& text) {
   if (!value) throw Failure{value.error(), kExitUsage};
   if (const std::optional<Error> refused = check_client_write(*spec.value(), value.value())) {
     throw Failure{*refused, kExitUsage};
+  }
+  if (spec.value()->name == kDisksJson) {
+    const Result<std::vector<pb::Disk>> disks = read_disks_json(value.value().text());
+    if (!disks) throw Failure{disks.error(), kExitUsage};
   }
   const Result<std::string> bytes = encode_value(value.value());
   if (!bytes) fail(bytes.error());

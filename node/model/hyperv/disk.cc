@@ -176,8 +176,7 @@ Result<Object> find_disk_object(const Snapshot& snapshot, const std::string& typ
   const std::optional<DiskFile> file = find_disk(state, path.value());
   if (file && file->owner != nullptr) return disk_object(snapshot, *file, {});
   if (file) return disk_object(snapshot, *file, disk_users(state)[folded(path.value())]);
-  const Result<std::vector<pb::Disk>> created = created_disks(state);
-  return created ? no_such_disk(path.value()) : created.error();
+  return no_such_disk(path.value());
 }
 
 }  // namespace

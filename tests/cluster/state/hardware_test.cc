@@ -203,6 +203,11 @@ TEST_F(Hardware, TheDisksInTheSettingsOfANewClusterBecomeRows) {
   state = ClusterState::born(bootstrap);
   run("disk resize D:/a.vhdx --size 8MiB");
   EXPECT_EQ(shown("disk", "D:/a.vhdx", "size_bytes"), std::to_string(8 * kMebibyte));
+
+  disks.set_value(encode_value(Value::sz("{unfinished")).value());
+  state = ClusterState::born(bootstrap);
+  EXPECT_TRUE(state.disks().empty());
+  EXPECT_EQ(state.stored_property(ObjectKind::kCluster, "", "VirtualHardDisks"), nullptr);
 }
 
 TEST_F(Hardware, AnUnclusteredVmIsNoProviderAndNoPartOfADrain) {

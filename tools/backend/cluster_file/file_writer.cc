@@ -147,10 +147,8 @@ Fields FileWriter::configuration() const {
 
 // A parent comes before its differencing disks.
 Fields FileWriter::disks() const {
-  const Result<std::vector<pb::Disk>> created = created_disks(state_);
-  if (!created) return {};  // The invalid JSON is written as a setting.
   std::map<std::string, const pb::Disk*> left;
-  for (const pb::Disk& disk : created.value()) left[folded(disk.path())] = &disk;
+  for (const auto& [key, disk] : state_.disks()) left[key] = disk.get();
   Fields lines;
   while (!left.empty()) {
     std::vector<const pb::Disk*> chain;
@@ -265,12 +263,8 @@ void FileWriter::add_properties(ObjectKind kind, const std::string& object, Fiel
         fields.push_back(std::string(spec.name) + ": " + hardware_yaml(value.text()));
       continue;
     }
-    if (spec.name == kDisksJson && created_disks(state_).ok()) continue;
-    if (is_layout(spec) || is_its_own(spec, object, value)) continue;
-    std::vector<std::string> texts = texts_of(spec, value, state_.names(), names_);
-    if (spec.name == "ProviderNames") {
-      std::erase_if(texts, [this](const auto& one) { return !state_.group(state_.vm_name(one)); });
-    }
+    if (spec.name == kDisksJson || is_layout(spec) || is_its_own(spec, object, value)) continue;
+    const std::vector<std::string> texts = texts_of(spec, value, state_.names(), names_);
     const bool is_count = is_number(spec.format) && texts.front() == to_text(value);
     const std::string shown = spec.format == Format::kMultiSz ? sequence(texts)
                               : is_count                      ? texts.front()
