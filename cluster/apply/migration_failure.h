@@ -1,5 +1,5 @@
 // Writes the event "migration-failed", which gives the cause of every live migration that did not
-// succeed. The functions write nothing for entries of apply versions before kOutages.
+// succeed.
 #pragma once
 
 #include <string_view>

@@ -90,10 +90,4 @@ std::vector<Problem> diagnose(const ClusterState& state, const Observed& observe
   return examination.take_problems();
 }
 
-std::vector<Problem> problems_of_group(const ClusterState& state, const pb::Vm& group) {
-  Examination examination(state, {});
-  examination.check_group(group);
-  return examination.take_problems();
-}
-
 }  // namespace failsim::diagnosis

@@ -49,8 +49,6 @@ struct Observed {
 
 // The problems are sorted by severity, and then in the order of the table of reasons.
 std::vector<Problem> diagnose(const ClusterState& state, const Observed& observed = {});
-// Returns those problems of one group, its VM and its resources that the state shows.
-std::vector<Problem> problems_of_group(const ClusterState& state, const pb::Vm& group);
 
 // Returns the VM's problem with its storage, which is the only kind that Hyper-V knows of.
 std::optional<ReasonId> storage_reason(const ClusterState& state, const pb::Vm& vm);

@@ -117,7 +117,6 @@ bool PrecopyRound::take(DirtyBitmap& dirty, std::uint64_t byte_budget, PageRuns&
     // The stripes between are of the other streams.
     if (next_page_ == stripe_end) next_page_ += (streams_ - 1) * kStripePages;
   }
-  bytes_taken_ += (out.pages - before) * kPageBytes;
   return out.pages > before;
 }
 

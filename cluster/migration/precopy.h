@@ -89,13 +89,10 @@ class PrecopyRound {
   // false when there are none left and the round is over.
   bool take(DirtyBitmap& dirty, std::uint64_t byte_budget, PageRuns& out);
 
-  std::uint64_t bytes_taken() const { return bytes_taken_; }
-
  private:
   std::uint32_t streams_ = 1;
   std::uint64_t next_page_ = 0;
   std::uint64_t end_page_ = DirtyBitmap::kNoEnd;
-  std::uint64_t bytes_taken_ = 0;
 };
 
 }  // namespace failsim

@@ -128,9 +128,11 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
     assert(value.ok());
     state.put_property(ObjectKind::kCluster, "", spec->name, value.value());
   }
-  // A stored bootstrap may contain invalid JSON, which describes no disks.
-  if (Result<std::vector<pb::Disk>> disks = created_disks(state)) {
-    for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
+  if (const Value* json = state.stored_property(ObjectKind::kCluster, "", kDisksJson)) {
+    // A stored bootstrap may contain invalid JSON, which describes no disks.
+    if (Result<std::vector<pb::Disk>> disks = read_disks_json(json->text())) {
+      for (pb::Disk& disk : disks.take()) state.put(std::move(disk));
+    }
   }
   state.erase_property(ObjectKind::kCluster, "", kDisksJson);
   pb::Cluster bounded = state.cluster();

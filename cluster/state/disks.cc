@@ -6,7 +6,6 @@
 #include "cluster/base/units.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
-#include "cluster/hardware/stored_json.h"
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/volumes.h"
 
@@ -64,15 +63,6 @@ std::string volume_of_path(const ClusterState& state, const std::string& path) {
   if (end == std::string::npos || !is_below_root) return "";
   std::string volume = volume_called(state, path.substr(begin, end - begin));
   return state.has(ObjectKind::kVolume, volume) ? volume : "";
-}
-
-Result<std::vector<pb::Disk>> created_disks(const ClusterState& state) {
-  if (const Value* json = state.stored_property(ObjectKind::kCluster, "", kDisksJson)) {
-    return read_disks_json(json->text());
-  }
-  std::vector<pb::Disk> disks;
-  for (const auto& [key, disk] : state.disks()) disks.push_back(*disk);
-  return disks;
 }
 
 std::vector<DiskFile> all_disks(const ClusterState& state) {

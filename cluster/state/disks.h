@@ -33,9 +33,6 @@ std::uint64_t file_bytes_of(const pb::Disk& disk);
 // Returns an empty string if the path is not on a Cluster Shared Volume.
 std::string volume_of_path(const ClusterState& state, const std::string& path);
 
-// Returns the rows, or the content of the JSON property with which the cluster was created.
-Result<std::vector<pb::Disk>> created_disks(const ClusterState& state);
-// This leaves out the created disks if that JSON has errors.
 std::vector<DiskFile> all_disks(const ClusterState& state);
 // `path` is absolute, and its case is ignored.
 std::optional<DiskFile> find_disk(const ClusterState& state, const std::string& path);

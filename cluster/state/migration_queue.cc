@@ -98,10 +98,6 @@ bool would_wait(const ClusterState& state, NodeId source, NodeId target) {
   return !slots_behind_queue(state).has_room({source, target});
 }
 
-std::uint32_t slots_taken(const ClusterState& state, NodeId node) {
-  return Slots(state).taken(node);
-}
-
 Why why_it_waits(const ClusterState& state, const pb::Task& task) {
   const std::string waits = "The migration of VM '" + task.job().vm() + "' to " +
                             state.names().node(task.job().target()) + " waits: ";

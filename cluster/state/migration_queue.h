@@ -20,9 +20,6 @@ namespace failsim {
 
 inline constexpr std::uint32_t kSkipsBeforeReserved = 4;
 
-// Slots of this node that migrations in flight have taken.
-std::uint32_t slots_taken(const ClusterState& state, NodeId node);
-
 // Whether a migration between the two would have to wait if it were asked for now.
 bool would_wait(const ClusterState& state, NodeId source, NodeId target);
 

@@ -45,7 +45,9 @@ std::optional<Value> hardware_view(const ClusterState& state, const std::string&
                                    std::string_view property) {
   if (property == kDisksJson) {
     if (state.disks().empty()) return std::nullopt;
-    return Value::sz(disks_json(created_disks(state).take()));
+    std::vector<pb::Disk> disks;
+    for (const auto& [key, disk] : state.disks()) disks.push_back(*disk);
+    return Value::sz(disks_json(disks));
   }
   const bool is_view = (property == kHardwareJson || property == kCheckpointsJson) &&
                        state.hardware().contains(object);

@@ -36,7 +36,6 @@ struct Image {
   pb::MigrationParameters parameters;
   pb::MigrationStatistics statistics;  // the source's part
   Time frozen_at = 0;                  // at the source; see Guest::report_resumed
-  Time released_at = 0;                // at the source
   Time received_at = 0;
   Time held_at = 0;                // after a check before the resume, if one was asked for
   std::optional<PageCheck> check;  // of all pages, if made before the resume

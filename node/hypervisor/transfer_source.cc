@@ -353,7 +353,6 @@ bool TransferSource::release() {
   release.set_job(order_.job);
   release.set_attempt(order_.attempt);
   release.set_frozen_at_ns(guest_->stopped_at());
-  release.set_released_at_ns(boottime_now());
   *release.mutable_statistics() = reports_.statistics();
   release.mutable_statistics()->set_remaining_bytes(rest_.bytes);
   release.set_pages_follow(follow);

@@ -184,7 +184,6 @@ Image TransferTarget::image_of(const pb::TransferRelease& release) const {
   image.parameters = order_.parameters;
   image.statistics = release.statistics();
   image.frozen_at = release.frozen_at_ns();
-  image.released_at = release.released_at_ns();
   image.received_at = boottime_now();
   return image;
 }

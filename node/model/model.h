@@ -95,7 +95,7 @@ struct Names {
   std::string_view wmi = {};
   std::string_view cmdlet = {};    // the member of the PowerShell object; needs a `json` name
   std::string_view metric = {};    // follows the prefix of the class's Metrics
-  std::string_view scenario = {};  // a second name in conditions, which version 1 also accepts
+  std::string_view scenario = {};  // a second, shorter name in scenario conditions
 };
 
 struct Property {

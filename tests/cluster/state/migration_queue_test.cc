@@ -141,7 +141,6 @@ TEST_F(Queue, AHigherLimitLetsThemBegin) {
   ASSERT_TRUE(waits(second));
   limit(2);
   EXPECT_FALSE(waits(second));
-  EXPECT_EQ(slots_taken(state, 1), 2u);
   limit(1);
   EXPECT_FALSE(waits(second)) << "who has begun goes on";
 }
