@@ -134,7 +134,8 @@ bool is_member_file(const fs::path& path) {
                                       "vms",
                                       "redo.log",
                                       "recovery_epoch"};
-  return name_matches(path, kNames);
+  return name_matches(path, kNames) ||
+         path.parent_path().filename() == node::ActionJournal::kFolder;
 }
 
 bool is_snapshot(const fs::path& folder) {

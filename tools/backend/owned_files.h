@@ -11,7 +11,8 @@
 
 namespace failsim::cli {
 
-// Returns true if failsim uses this name in the folder of a member or of the volume.
+// Returns true if failsim uses this name in the folder of a member, of the volume or of the
+// journal of actions.
 bool is_member_file(const fs::path& path);
 
 // Returns true if the folder contains a snapshot, even a damaged one.
