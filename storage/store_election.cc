@@ -79,17 +79,19 @@ StoreElection elect_store(std::span<const StoreContent> stores, std::uint64_t vo
     return std::pair(end_of_log(*store), store->recovered.applied);
   });
   const std::vector<const StoreContent*> electorate = stores_that_are_not_stale(stores);
+  // A forced quorum has discarded every log of an earlier recovery epoch.
+  const auto is_discarded = [newest_epoch](const StoreContent* store) {
+    return newest_epoch > std::max(forced_epoch_of(end_of_log(*store).first),
+                                   store->identity.bootstrap.recovery_epoch());
+  };
+  if (is_discarded(candidates.front()))
+    return {.winner = candidates.front(), .lacks_forced_store = true};
   for (const StoreContent* candidate : candidates) {
-    // A forced quorum has discarded every log of an earlier recovery epoch.
-    const std::uint64_t epoch = std::max(forced_epoch_of(end_of_log(*candidate).first),
-                                         candidate->identity.bootstrap.recovery_epoch());
-    if (epoch < newest_epoch) break;
+    if (is_discarded(candidate)) break;
     if (StoreElection result = count_votes(*candidate, electorate); result.has_quorum)
       return result;
   }
-  StoreElection result = count_votes(*candidates.front(), electorate);
-  result.has_quorum = false;
-  return result;
+  return count_votes(*candidates.front(), electorate);
 }
 
 }  // namespace failsim

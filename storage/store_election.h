@@ -20,6 +20,8 @@ struct StoreElection {
   // Only with a quorum is the winner certain to contain every acknowledged change.
   bool has_quorum = false;
   std::vector<NodeId> missing_votes = {};
+  // Quorum was forced later than any log was written, on a node whose store is missing.
+  bool lacks_forced_store = false;
 };
 
 // `stores` are those that could be read, at most one for each member. `volume_epoch` is the

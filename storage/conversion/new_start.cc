@@ -32,8 +32,9 @@ Error lacks_quorum(const StoreElection& election) {
   return {Code::kNoQuorum,
           "The cluster database has an older format, and cannot be converted without a quorum of "
           "its copies. " +
-              (missing.empty() ? "Quorum was forced on a node whose copy is missing."
-                               : "These copies are missing, damaged or stale: " + missing + "."),
+              (election.lacks_forced_store
+                   ? "Quorum was forced on a node whose copy is missing."
+                   : "These copies are missing, damaged or stale: " + missing + "."),
           "Put them back. Otherwise, " + how_to_force(*election.winner)};
 }
 

@@ -53,6 +53,7 @@ class Conversion : public QuickDetectionTest {
     for (const cli::fs::path& path : cli::fs::recursive_directory_iterator(directory_)) {
       if (cli::fs::is_regular_file(path)) all[path] = raft::crc32c(0, cli::read_file(path).value());
     }
+    all.erase(cluster().lock_file());  // It names the last process that has tried to start.
     return all;
   }
 
@@ -136,7 +137,7 @@ TEST_F(Conversion, TakesTheForcedSideOfAFork) {
 }
 
 TEST_F(Conversion, NeedsOnlyTheLastNodeOfADynamicQuorum) {
-  up();
+  up("--set DynamicQuorum=1");
   create("web");
   object("node stop node-3");
   object("node evict node-3");
@@ -153,7 +154,6 @@ class ConversionWithWitness : public Conversion, public testing::WithParamInterf
   // Only node-1 and the witness know the VM "late".
   void stop_with_lagging_node() {
     up("--nodes 2");
-    object("property set cluster DynamicQuorum 0");
     object(std::string("quorum set --witness ") + GetParam());
     create("web");
     kill_node("node-2");

@@ -38,7 +38,9 @@ bool run_conversion(const ClusterDirectory& directory, const fs::path& stores,
 void convert_older_cluster(const ClusterDirectory& directory, const std::vector<NodeId>& started,
                            NodeId forced) {
   // A killed supervisor may have left a disk fault in place of a node's own database.
-  NodeDisks(directory, [](const std::string& text) { std::cerr << text << "\n"; }).recover();
+  NodeDisks(directory, [](const std::string& text) {
+    std::cerr << text << "\n";
+  }).put_originals_back();
   if (!run_conversion(directory, directory.path(), started,
                       {"--force-quorum", std::to_string(forced)}))
     return;

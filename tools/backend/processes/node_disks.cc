@@ -91,7 +91,7 @@ void NodeDisks::or_warn(const std::function<void()>& work) const {
   }
 }
 
-void NodeDisks::recover() const {
+void NodeDisks::put_originals_back() const {
   with_disk_errors([this] {
     for (const NodeId node : directory_.nodes()) {
       end(node, [] {});
@@ -100,8 +100,12 @@ void NodeDisks::recover() const {
            "The database in " + folder(node, kOriginalDisk).string() + " cannot be put back.",
            kCheckDisks);
     }
-    fs::remove_all(disks_folder(directory_));
   });
+}
+
+void NodeDisks::recover() const {
+  put_originals_back();
+  with_disk_errors([this] { fs::remove_all(disks_folder(directory_)); });
 }
 
 void NodeDisks::keep_copy(NodeId node) const {

@@ -31,7 +31,9 @@ class NodeDisks {
   NodeDisks(ClusterDirectory directory, std::function<void(const std::string&)> warn)
       : directory_(std::move(directory)), warn_(std::move(warn)) {}
 
-  // Puts every original database back and removes all copies. No node may be running.
+  // Undoes the faults that a killed supervisor has left. No node may be running.
+  void put_originals_back() const;
+  // Does the same, and removes all copies.
   void recover() const;
   // Copies the database of a node that is about to start.
   void keep_copy(NodeId node) const;
