@@ -149,7 +149,8 @@ Describe 'Configuration' {
 
     It 'does not replace another file by the report of a validation' {
         Set-Content "$TestDrive/mine.htm" mine
-        { Test-Cluster -Include Network -ReportName "$TestDrive/mine" -ErrorAction Stop } | Should -Throw '*not a report*'
+        { Test-Cluster -Include Network -ReportName "$TestDrive/mine" -ErrorAction Stop } |
+            Should -Throw '*not a report*'
         Get-Content "$TestDrive/mine.htm" | Should -Be mine
     }
 

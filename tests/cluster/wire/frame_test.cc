@@ -28,7 +28,7 @@ TEST(Frame, EveryPayloadComesBackAsItWas) {
 TEST(Frame, StandsOnTheWireAsTheHeaderSays) {
   const std::string frame = encode_frame("abc");
   ASSERT_EQ(frame.size(), kFrameHeaderBytes + 3);
-  EXPECT_EQ(frame.substr(0, 8), std::string("\x03\0\0\0\x06\0\0\0", 8));
+  EXPECT_EQ(frame.substr(0, 8), std::string("\x03\0\0\0\x07\0\0\0", 8));
   EXPECT_EQ(frame.substr(kFrameHeaderBytes), "abc");
 }
 

@@ -37,7 +37,7 @@ vms:
     resources:
       Virtual Machine db: {RestartThreshold: 1}
       watch: {depends-on: [Virtual Machine db]}
-  "no": {owner: HV03, memory: 2GiB, clustered: false, state: off, Hardware: "{\"ProcessorCount\":4}"}
+  "no": {owner: HV03, memory: 2GiB, clustered: false, state: off, Hardware: {ProcessorCount: 4}}
   old: {owner: HV02, memory: 90GiB, state: saved}
   small: {owner: HV03, memory: 64MiB, grown-to: 80MiB, dirty-rate: 1MiB/s, modelled: false, state: paused}
   web: {owner: HV02, memory: 8GiB, volume: Fast, PossibleOwners: [HV01, HV02], ProviderNames: [db], VirtualSwitch: LAN}

@@ -127,7 +127,8 @@ function Write-Report([Management.Automation.PSCmdlet] $Cmdlet, [string] $Path, 
     # Outside the gateway, the file is on the user's own disk, where only an earlier report may be replaced.
     $former = -not $env:FAILSIM_DRIVE -and [IO.File]::Exists($file) ? [IO.File]::ReadAllText($file) : ''
     if ($former -and $former -notmatch "(?s)^<!DOCTYPE html PUBLIC .*<head>\s*$head") {
-        throw (New-Refusal PSArgument ResourceExists "'$Path' already exists and is not a report, so it is not replaced.")
+        $message = "'$Path' already exists and is not a report, so it is not replaced."
+        throw (New-Refusal PSArgument ResourceExists $message)
     }
     $heading = [Net.WebUtility]::HtmlEncode($Title)
     $page = $Rows | ConvertTo-Html -Head "$head$heading</title>" -Body "<h1>$heading</h1>"
