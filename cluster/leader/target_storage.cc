@@ -8,6 +8,7 @@
 #include "cluster/planner/placement.h"
 #include "cluster/state/group_rules.h"
 #include "cluster/state/migration_check.h"
+#include "cluster/state/storage_silence.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 #include "cluster/vm/task_result.h"
@@ -159,11 +160,20 @@ bool TargetStorage::decide_stopped(Decision& decision, const pb::Vm& vm) {
   const bool hands_over = proposed != nullptr && proposed->has_vm_step() &&
                           vm.operation().step() + 2 == plan_under_way(vm).steps.size();
   if (!hands_over || state.node(vm.moves_to())->state() != pb::NODE_UP) return false;
-  const StorageCheck& target =
-      check(decision, vm, vm.operation().task(), Stage::kStopped, vm.moves_to()).target;
-  if (target.failing_for() >= kTargetStorageLimit) {
+  Move& move = check(decision, vm, vm.operation().task(), Stage::kStopped, vm.moves_to());
+  // A probe can succeed before the node has withdrawn its report of silent storage, and that
+  // report would refuse the start.
+  const Time now = decision.view().now;
+  const bool awaits_report =
+      move.target.has_succeeded() && is_storage_silent(*state.node(vm.moves_to()));
+  if (awaits_report) {
+    move.report_due = std::min(move.report_due, now + kTargetStorageLimit);
+    decision.look_again_at(now + kStorageProbeInterval);
+  }
+  if (move.target.failing_for() >= kTargetStorageLimit ||
+      (awaits_report && now >= move.report_due)) {
     proposed->mutable_vm_step()->set_target_lacks_storage(true);
-  } else if (!target.has_succeeded()) {
+  } else if (!move.target.has_succeeded() || awaits_report) {
     decision.withdraw(key);
   }
   return true;

@@ -59,6 +59,7 @@ class TargetStorage {
     StorageCheck target;
     std::vector<StorageCheck> successors = {};  // the nodes that the VM could fail over to
     Duration excused = 0;  // For so much of the target's failure, no successor had storage either.
+    Time report_due = kNever;  // By this time, the target has to report that storage answers it.
   };
 
   // Each returns false if the VM needs no check at present.
