@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cluster/apply/apply.h"
+#include "cluster/fault/effect_traits.h"
 #include "cluster/vm/task_result.h"
 #include "cluster/vm/vm_state.h"
 #include "tools/scenario/action_plan.h"
@@ -66,6 +67,7 @@ struct Told {
   bool is_healed = false;  // rather than over
   std::vector<fault::Selector> parts = {};  // each performer tells of what it has hit
   bool is_caused_by_failpoint = false;
+  pb::Request::NoteFault injection = {};
   std::size_t actions_before_end = 0;  // It is the same for faults that were healed together.
 };
 
@@ -111,6 +113,7 @@ class Recorder {
   void take_request(const pb::Command& command, Index index);
   void take_note(const pb::Request::NoteFault& note);
   void heal_consequence(const Told& consequence);
+  void take_cause_of_death(NodeId node);
   void take_down(const pb::Command::NodeDown& down);
   void take_joined(const pb::Command::NodeJoined& joined);
   bool is_explained(NodeId node, bool has_died) const;
@@ -182,6 +185,7 @@ void Recorder::read_faults(const std::vector<pb::Command>& commands) {
       if (!order) continue;
       ++actions;
       Told& told = faults_.try_emplace(note.fault(), Told{order.value(), at}).first->second;
+      told.injection = note;
       told.is_caused_by_failpoint = note.by() == "failpoint";
       auto& parts = told.parts;
       if (std::ranges::count(parts, order.value().on) == 0) parts.push_back(order.value().on);
@@ -421,8 +425,23 @@ bool Recorder::stays_down(NodeId node) const {
          });
 }
 
+// The log can show a death before the fault that caused it, above all if the leader has died. The
+// step then belongs here, where a migration that the death will end is still running.
+void Recorder::take_cause_of_death(NodeId node) {
+  for (const auto& [id, told] : faults_) {
+    const fault::Effect effect = told.order.kind->effect;
+    const bool kills = effect == fault::Effect::kKill || fault::cuts_power(effect);
+    const bool follows = told.begins >= now_ && told.begins <= now_ + kTellsWithin;
+    if (kills && follows && names(told.order, state_.names().node(node))) take_note(told.injection);
+  }
+}
+
 void Recorder::take_down(const pb::Command::NodeDown& down) {
-  if (!is_on() || is_explained(down.node(), down.fenced())) return;
+  if (!is_on()) return;
+  if (is_explained(down.node(), down.fenced())) {
+    if (down.fenced() && !down_.contains(down.node())) take_cause_of_death(down.node());
+    return;
+  }
   const pb::Node* row = state_.node(down.node());
   const bool is_news = row != nullptr && row->incarnation() == down.incarnation();
   if (!is_news || down_.contains(down.node())) return;
