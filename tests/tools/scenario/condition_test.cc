@@ -69,7 +69,7 @@ TEST(Conditions, KnowTheDocumentedNamesAndNumbersOfMigrationState) {
 TEST(Conditions, ReadBackAsTheyAreWritten) {
   for (const char* text : {"vm(web).state in [Running, Paused] and not vm(web).executing",
                            "not (cluster.quorum or cluster.leader == none)",
-                           "property(web/Description).value == \"two words\"",
+                           "property(cluster/Description).value == \"two words\"",
                            "migration(web).round >= 3", "fault(no network).active == false"}) {
     const auto condition = parse_condition(text);
     ASSERT_TRUE(condition.ok()) << text << ": " << condition.error().message;

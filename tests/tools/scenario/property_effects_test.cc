@@ -408,11 +408,11 @@ const std::vector<Row>& rows() {
        "vm(web).owner != node-1 and not migration(web).result == Success"},
       {"cluster", "QuarantineDuration", "5", "7200",
        "- do: property set cluster QuarantineThreshold 1\nSET- do: node kill node-1\n- pause: 2s\n"
-       "- do: node start node-1\n- pause: 10s\n",
+       "- do: node start node-1 --no-wait\n- pause: 10s\n",
        "node(node-1).state == Up", "node(node-1).state == Down"},
       {"cluster", "QuarantineThreshold", "0", "2",
        "- do: node kill node-1\n- pause: 5s\n- do: node start node-1\n- pause: 5s\n"
-       "- do: node kill node-1\n- pause: 5s\n- do: node start node-1\n- pause: 5s\n",
+       "- do: node kill node-1\n- pause: 5s\n- do: node start node-1 --no-wait\n- pause: 5s\n",
        "node(node-1).state == Up", "node(node-1).state == Down"},
       {"cluster", "ResiliencyDefaultPeriod", "0", "60",
        "- pause: 3s\n- fault: isolate node-1 for=60s\n- pause: 15s\n", "vm(web).owner != node-1",

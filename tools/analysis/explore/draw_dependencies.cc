@@ -104,10 +104,10 @@ void DependencySteps::realistic_settings() {
 }
 
 void DependencySteps::attach_disk(const std::string& vm, const std::string& folder) {
-  const std::string path = folder + "\\disk-" + std::to_string(disks_.size()) + ".vhdx";
+  const std::string path = "'" + folder + "\\disk-" + std::to_string(disks_.size()) + ".vhdx'";
   disks_.push_back(path);
   if (dice_.chance(25)) {
-    const std::string parent = "C:\\ClusterStorage\\" + some_volume() + "\\parent.vhdx";
+    const std::string parent = "'C:\\ClusterStorage\\" + some_volume() + "\\parent.vhdx'";
     prepare("disk create " + parent + " --size 4MiB");
     prepare("disk create " + path + " --parent " + parent);
   } else {
@@ -140,7 +140,7 @@ void DependencySteps::volumes() {
     attach_disk(vm, "C:\\ClusterStorage\\" + some_volume());
   }
   if (dice_.chance(30))
-    prepare("drive add " + some_vm() + " --dvd --path C:\\ClusterStorage\\logs\\setup.iso");
+    prepare("drive add " + some_vm() + " --dvd --path 'C:\\ClusterStorage\\logs\\setup.iso'");
   for (std::uint64_t left = dice_.between(1, 3); left > 0; --left) lose_volume();
   for (std::uint64_t left = dice_.between(0, 6); left > 0; --left) {
     const std::string vm = some_vm();

@@ -12,7 +12,10 @@ steps:
     do: node add node-6
     answer: any
   - at: 11800ms
-    do: node start node-6 --force-quorum
+    do: node kill node-6
+    answer: any
+  - at: 11800ms
+    do: node start node-6 --force-quorum --no-wait
     answer: any
   - at: 12s
     fault: kill node-5 evidence=silent for=2s

@@ -6,5 +6,5 @@ steps:
   - do: property set cluster QuarantineThreshold 1
   - do: node kill node-4
   - pause: 3s
-  - do: node start node-4
+  - do: node start node-4 --no-wait
   - pause: 5s

@@ -45,6 +45,23 @@ TEST(Draw, WhatIsDrawnReadsBackFromYaml) {
   }
 }
 
+TEST(Draw, PathsKeepTheirBackslashes) {
+  std::size_t paths = 0;
+  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    const scenario::Scenario drawn = draw(seed);
+    for (const scenario::Action* action : scenario::actions_of(drawn)) {
+      const std::string text = scenario::action_text(*action);
+      for (const std::string drive : {"C:", "D:"}) {
+        const std::size_t at = text.find(drive);
+        if (at == std::string::npos) continue;
+        EXPECT_EQ(text.at(at + drive.size()), '\\') << text;
+        ++paths;
+      }
+    }
+  }
+  EXPECT_GT(paths, 0u);
+}
+
 TEST(Draw, TheReferencesToARefusedFaultAreRemovedWithIt) {
   const scenario::Reading reading = scenario::read_yaml(R"(failsim: 2
 nodes: 3

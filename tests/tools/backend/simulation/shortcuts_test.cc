@@ -70,7 +70,8 @@ TEST_F(ShortcutStory, ALargeClusterRenewsItsLeasesWithFewerMessages) {
   for (const NodeId node : world().nodes()) {
     EXPECT_GT(world().member(node).lease_until(), world().now() + 300 * kMillisecond);
   }
-  EXPECT_LT(world().queue().executed() - before, 0u);
+  // With a quorum round for each renewal, a second takes more than 1,750 events.
+  EXPECT_LT(world().queue().executed() - before, 1'700u);
 }
 
 TEST_F(ShortcutStory, AHeartbeatReachesManyAtOnceUntilALinkHasAFault) {
