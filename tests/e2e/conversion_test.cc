@@ -116,6 +116,21 @@ TEST_F(Conversion, RefusesADamagedOrNewerStore) {
   expect_running_and_writing("web");
 }
 
+TEST_F(Conversion, ChangesNothingIfItCannotWriteTheNewStores) {
+  up();
+  create("web");
+  stop_as_older_release();
+  const auto before = checksums();
+  const Outcome outcome = run_program({"/usr/bin/env", "prlimit", "--fsize=2048", FAILSIM_PROGRAM,
+                                       "--dir", directory_, "up", "--detach"},
+                                      {{"XDG_STATE_HOME", base_}});
+  EXPECT_NE(outcome.err.find("was not converted, and is unchanged"), std::string::npos)
+      << outcome.err;
+  EXPECT_EQ(checksums(), before);
+  ASSERT_EQ(run("up --detach").exit, 0);
+  expect_running_and_writing("web");
+}
+
 TEST_F(Conversion, TakesTheForcedSideOfAFork) {
   up();
   create("web");
