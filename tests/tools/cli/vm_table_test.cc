@@ -13,7 +13,10 @@ json::object vm(std::uint64_t state, const std::string& name) {
           {"owner_node", "node-1"},
           {"memory_bytes", std::uint64_t{256} << 20},
           {"migration_state", {{"value", state}, {"name", name}}},
+          {"assigned_memory_bytes", nullptr},
+          {"migration_status", nullptr},
           {"migration_progress", 43},
+          {"task", nullptr},
           {"status_information", nullptr},
           {"guest", {{"counter", 7}, {"executing", true}}}};
 }
