@@ -50,7 +50,7 @@ struct Setting {
 
   Part part;
   Form form;
-  std::string_view name;    // as the Hyper-V module spells the property
+  std::string_view name;  // as the Hyper-V module spells the property
   std::string_view initial;
   std::uint64_t most = 0;
   const Choices* choices = nullptr;

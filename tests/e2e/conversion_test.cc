@@ -205,7 +205,7 @@ TEST_F(Conversion, CanBeKilledAtEveryStep) {
   cli::fs::copy(directory_, original, cli::fs::copy_options::recursive);
   const std::string cluster_id = std::to_string(cli::bootstrap_in(cluster()).cluster_id());
   const auto convert = [&](int fatal_step) {
-    return run_program({"/usr/bin/env", "LD_PRELOAD=" KILL_AT_STEP_LIBRARY,
+    return run_program({"/usr/bin/env", std::string("LD_PRELOAD=") + KILL_AT_STEP_LIBRARY,
                         "ASAN_OPTIONS=verify_asan_link_order=0",
                         "KILL_AT_STEP=" + std::to_string(fatal_step), FAILSIM_NODE_PROGRAM,
                         "convert", "--dir", directory_, "--cluster-id", cluster_id});

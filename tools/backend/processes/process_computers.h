@@ -47,7 +47,7 @@ class ProcessComputers final : private node::PoweredMachines {
     bool has_service = false;
     bool is_prepared = false;
     bool reports_end = true;
-    bool is_awaited = false;  // The node has not reported yet that it has obeyed.
+    bool is_awaited = false;         // The node has not reported yet that it has obeyed.
     bool has_unsent_orders = false;  // Writing them has failed, and is repeated.
   };
 

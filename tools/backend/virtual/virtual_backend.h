@@ -3,7 +3,7 @@
 //
 // It takes these commands besides those of tools/backend/client/control.h:
 //
-//   dump          {"node"} -> {"raw_content"}: the node's database, as `failsim-node dump` prints it
+//   dump          {"node"} -> {"raw_content"}: the database, as `failsim-node dump` prints it
 //   evidence      -> {"raw_content"}: what evidence.json would contain now (evidence_saver.h)
 //   time          {"is_paused"?} -> {"time","advanced_ms","is_paused"}
 //   time-run      {"ns","ends_at_change"} -> {"ns","has_changed"}: skips for a short real time

@@ -145,8 +145,7 @@ int what_if(Context& context, const Arguments& arguments) {
   if (arguments.flag("--s2d"))
     cluster.state.put_property(ObjectKind::kCluster, "", "S2DEnabled", Value::dword(1));
   if (arguments.flag("--rolling")) {
-    const auto night =
-        report_answer(context, page, whatif::night_answer_to(question, cluster));
+    const auto night = report_answer(context, page, whatif::night_answer_to(question, cluster));
     if (!context.json()) std::cout << whatif::as_text(night) << std::flush;
     return night.has_passed() ? 0 : kExitFailed;
   }

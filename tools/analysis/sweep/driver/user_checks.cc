@@ -15,8 +15,7 @@ std::chrono::milliseconds auxiliary_time_limit(const Options& options) {
 }  // namespace
 
 scenario::Condition user_condition(const std::string& text, const ClusterNames& names) {
-  return observable_condition(
-      scenario::parse_condition(text, nullptr, names));
+  return observable_condition(scenario::parse_condition(text, nullptr, names));
 }
 
 void check_conditions(const Client& client, const Options& options) {
