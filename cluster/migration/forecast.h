@@ -10,10 +10,9 @@
 namespace failsim {
 
 // These can make a real migration faster or slower than its forecast.
-inline constexpr std::array<std::string_view, 6> kNotForecast = {"compression",
+inline constexpr std::array<std::string_view, 5> kNotForecast = {"compression",
                                                                  "duplicate pages",
                                                                  "zero pages in the working set",
-                                                                 "pages that the target has kept",
                                                                  "network latency",
                                                                  "faults"};
 

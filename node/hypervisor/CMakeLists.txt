@@ -14,7 +14,6 @@ add_library(hypervisor STATIC
   guest_transfer.cc
   host_memory.cc
   hypervisor_impl.cc
-  kept_pages.cc
   memory_budget.cc
   modelled_pages.cc
   page_checker.cc

@@ -143,20 +143,8 @@ std::vector<std::byte> acknowledge_frame() {
   return frame_of(FrameType::kAcknowledge, {});
 }
 
-std::vector<std::byte> welcome_frame(const std::vector<std::uint32_t>& write_counts) {
-  std::vector<std::byte> body;
-  body.reserve(write_counts.size() * kWriteCountBytes);
-  for (const std::uint32_t count : write_counts) put(count, body);
-  return frame_of(FrameType::kWelcome, body);
-}
-
-std::vector<std::uint32_t> decode_write_counts(std::span<const std::byte> bytes) {
-  std::vector<std::uint32_t> counts;
-  counts.reserve(bytes.size() / kWriteCountBytes);
-  for (std::size_t at = 0; at + kWriteCountBytes <= bytes.size(); at += kWriteCountBytes) {
-    counts.push_back(static_cast<std::uint32_t>(get(bytes.data() + at, kWriteCountBytes)));
-  }
-  return counts;
+std::vector<std::byte> welcome_frame() {
+  return frame_of(FrameType::kWelcome, {});
 }
 
 }  // namespace failsim::node

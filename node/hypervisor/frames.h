@@ -17,8 +17,7 @@
 //   copied   := header, runs times (page u64, of u64, seal u64): the page is as the other one
 //   modelled, round_end, stream_end := header; `bytes` is the size that would have been sent, the
 //               round, 0
-//   welcome  := header, a body of `bytes`: nothing, or on stream 0 the write counts, u32 each, of
-//               the pages the target has kept (kept_pages.h)
+//   welcome  := header
 //   others   := header, then a message of `bytes`
 //
 // All checksums are CRC-32C. That of a header covers the header before it, so that no length is
@@ -106,7 +105,6 @@ inline constexpr std::size_t kFrameHeaderBytes = 32;
 inline constexpr std::size_t kRunBytes = 16;
 inline constexpr std::size_t kCopyBytes = 24;
 inline constexpr std::size_t kSealBytes = 8;
-inline constexpr std::size_t kWriteCountBytes = 4;
 // A seal: the CRC-32C of the page, or that it may have changed while it was sent.
 inline constexpr std::uint64_t kUnsettledSeal = std::uint64_t{1} << 32;
 inline std::uint64_t seal_of(std::optional<std::uint32_t> checksum) {
@@ -148,8 +146,6 @@ std::string decode_refusal(std::span<const std::byte> bytes);
 // The header of an acknowledge, which is the same in both directions.
 std::vector<std::byte> acknowledge_frame();
 
-// The welcome; `write_counts` is empty if nothing was kept.
-std::vector<std::byte> welcome_frame(const std::vector<std::uint32_t>& write_counts);
-std::vector<std::uint32_t> decode_write_counts(std::span<const std::byte> bytes);
+std::vector<std::byte> welcome_frame();
 
 }  // namespace failsim::node

@@ -65,9 +65,6 @@ class Guest : public std::enable_shared_from_this<Guest> {
   // ---- for a transfer that has this guest as its source ----
   // The memory to send, if the guest is ready to execute; else `why`.
   std::shared_ptr<GuestMemory> memory_to_send(std::string& why) const;
-  // The write count of each page; from now on the dirty bits are of later writes only. Only while
-  // memory_to_send() gives the memory.
-  std::vector<std::uint32_t> count_writes_from_now();
   void freeze_for(const std::shared_ptr<FreezeObserver>& observer, TaskId job,
                   std::uint64_t attempt);
   void drop_hold(TaskId job, std::uint64_t attempt);
@@ -149,7 +146,6 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void suffer_faults();
   void fail(VMTaskResult result, const std::string& error,
             pb::GuestCondition condition = pb::CONDITION_FAILED);
-  void leave_pages();
   void drop_memory();
   void stop_observer(const std::string& why);
 

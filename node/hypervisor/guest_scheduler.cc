@@ -25,14 +25,13 @@ constexpr Duration kShortestFreeze = 250 * kMillisecond;
 
 }  // namespace
 
-GuestScheduler::GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, KeptPages& kept,
+GuestScheduler::GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers,
                                VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
                                HypervisorFaults* faults, ObservationLog* observations)
     : self_(self),
       node_(node_name(self)),
       budget_(budget),
       workers_(workers),
-      kept_(kept),
       volume_(volume),
       report_(std::move(report)),
       take_image_(std::move(take_image)),

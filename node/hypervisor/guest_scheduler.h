@@ -32,7 +32,7 @@ class GuestScheduler : public GuestHost {
                                                        std::uint64_t attempt, std::string& why)>;
 
   // Everything referred to must outlive the scheduler.
-  GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, KeptPages& kept,
+  GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers,
                  VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
                  HypervisorFaults* faults, ObservationLog* observations);
   ~GuestScheduler() override;
@@ -61,7 +61,6 @@ class GuestScheduler : public GuestHost {
   const std::string& node() const override { return node_; }
   MemoryBudget& budget() override { return budget_; }
   Workers& workers() override { return workers_; }
-  KeptPages& kept_pages() override { return kept_; }
   VolumePort& volume() override { return volume_; }
   HypervisorFaults* faults() override { return faults_; }
   ObservationLog* observations() override { return observations_; }
@@ -97,7 +96,6 @@ class GuestScheduler : public GuestHost {
   const std::string node_;
   MemoryBudget& budget_;
   Workers& workers_;
-  KeptPages& kept_;
   VolumePort& volume_;
   const Hypervisor::Report report_;
   const TakeImage take_image_;

@@ -16,7 +16,7 @@
 //  - A transfer of the same VM with another job, attempt or role replaces the one before.
 //  - TRANSFER_VERIFIED with DIGEST_UNKNOWN: the guest was stopped before all pages were checked.
 //
-// Threads: order(), set_lease(), live(), keep_pages_if() and stop_guests() are called from the
+// Threads: order(), set_lease(), live() and stop_guests() are called from the
 // event loop and return at once; `report` is called from the hypervisor's own threads, which must
 // only post it.
 #pragma once
@@ -91,10 +91,6 @@ class Hypervisor {
   virtual void stop_service() = 0;
   // The Cluster service starts again. Each remaining guest is reported, for the new Member.
   virtual void start_service() = 0;
-  // Of VMs that have left with a migration the pages are kept, for as long as there is room and
-  // this boot of the VM may come back; asked on the caller's thread.
-  using MayReturn = std::function<bool(const std::string& vm, std::uint64_t boot_id)>;
-  virtual void keep_pages_if(const MayReturn& may_return) = 0;
   // Sets the memory that guests may use. An added node learns its size only from the Raft log.
   virtual void set_memory(std::uint64_t bytes) = 0;
   // So much of the memory is taken by somebody else; what guests have already they keep.

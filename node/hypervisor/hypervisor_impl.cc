@@ -47,10 +47,9 @@ HypervisorImpl::HypervisorImpl(const HypervisorConfig& config, HypervisorSeams s
       seams_(std::move(seams)),
       report_(std::move(report)),
       budget_(config.memory_bytes),
-      workers_(kWorkers),
-      kept_(budget_, workers_) {
+      workers_(kWorkers) {
   scheduler_ = std::make_unique<GuestScheduler>(
-      config.self, budget_, workers_, kept_, *seams_.volume, report_,
+      config.self, budget_, workers_, *seams_.volume, report_,
       [this](const std::string& vm, TaskId job, std::uint64_t attempt, std::string& why) {
         return take_image(vm, job, attempt, why);
       },
@@ -144,7 +143,6 @@ void HypervisorImpl::start_target(const TransferOrder& order) {
   site.peer_id = order.peer;
   site.faults = config_.faults;
   site.breakpoints = {config_.breakpoint_directory, config_.self};
-  site.kept = &kept_;
   auto target = std::make_shared<TransferTarget>(order, std::move(site), budget_, workers_,
                                                  transfer_reporter());
   transfers_[order.vm].target = target;
@@ -200,7 +198,6 @@ void HypervisorImpl::stop_guests() {
   if (listener_ != nullptr) listener_->stop();
   threads_.join_all();
   seams_.volume->stop();
-  kept_.drop_all();
   workers_.stop();
 }
 
@@ -216,7 +213,6 @@ void HypervisorImpl::stop_service() {
     }
   }
   threads_.join_all();
-  kept_.drop_all();
   if (config_.observations == nullptr) return;
   pb::Observation observation;
   observation.mutable_service_stopped();

@@ -11,7 +11,6 @@
 #include "node/hypervisor/data_listener.h"
 #include "node/hypervisor/guest_scheduler.h"
 #include "node/hypervisor/hypervisor.h"
-#include "node/hypervisor/kept_pages.h"
 #include "node/hypervisor/memory_budget.h"
 #include "node/hypervisor/threads.h"
 #include "node/hypervisor/transfer_source.h"
@@ -46,13 +45,11 @@ class HypervisorImpl : public Hypervisor {
   void stop_guests() override;
   void stop_service() override;
   void start_service() override;
-  void keep_pages_if(const MayReturn& may_return) override { kept_.drop_unless(may_return); }
   void set_memory(std::uint64_t bytes) override { budget_.set_total(bytes); }
   void set_memory_pressure(std::uint64_t bytes) override { budget_.set_pressure(bytes); }
 
   // Not in use by guests or reservations; of that, what still holds pages of VMs that have left.
   std::uint64_t free_memory() const { return budget_.free(); }
-  std::uint64_t kept_memory() const { return budget_.kept(); }
 
  private:
   // The transfer of a VM; one of the two.
@@ -81,7 +78,6 @@ class HypervisorImpl : public Hypervisor {
   const Report report_;
   MemoryBudget budget_;
   Workers workers_;
-  KeptPages kept_;
   std::atomic<bool> stopped_ = false;
   std::atomic<bool> has_service_ = true;
 

@@ -18,8 +18,7 @@ namespace failsim::node {
 // different words of it, because their stripes are.
 class TouchedPages {
  public:
-  TouchedPages(std::uint64_t pages, bool all)
-      : words_((pages + 63) / 64, all ? ~std::uint64_t{0} : 0) {}
+  explicit TouchedPages(std::uint64_t pages) : words_((pages + 63) / 64) {}
   bool test(std::uint64_t page) const { return ((words_[page / 64] >> (page % 64)) & 1) != 0; }
   void set(std::uint64_t page) { words_[page / 64] |= std::uint64_t{1} << (page % 64); }
 

@@ -134,17 +134,10 @@ bool SourceConnections::hear_welcome(std::uint32_t stream) {
     const std::string refused = decode_refusal(frame);
     if (!refused.empty()) return reports_.fail(VMTaskResult::kUnexpectedError, refused);
   }
-  const std::uint64_t all_counts =
-      order_.config.modelled() ? 0 : pages_of(order_.config) * kWriteCountBytes;
-  const bool is_welcome = header && header->type == FrameType::kWelcome &&
-                          (header->bytes == 0 || (header->bytes == all_counts && stream == 0));
-  std::vector<std::byte> counts(is_welcome ? header->bytes : 0);
-  if (is_welcome && !hear(counts.data(), counts.size())) return false;
-  if (!is_welcome || header->body_checksum != fast_crc32c(0, counts)) {
+  if (!header || header->type != FrameType::kWelcome || header->bytes != 0) {
     return reports_.fail(VMTaskResult::kUnexpectedError,
                          asking + " got an invalid or corrupted response");
   }
-  if (!counts.empty()) kept_counts_ = decode_write_counts(counts);
   return true;
 }
 

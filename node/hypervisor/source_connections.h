@@ -1,8 +1,7 @@
 // The connections of a source to its target: one for each stream (frames.h), opened together when
 // the transfer begins; and, in post-copy, those over which pages follow, one after the other.
 //
-//   connect, hello on each -> welcome on each, on the first what the target has kept -> ... ->
-//   the target closes
+//   connect, hello on each -> welcome on each -> ... -> the target closes
 //
 // Of the thread of the transfer; each stream's sender also of that stream's thread, never at the
 // same time. What does not work out is reported from here, once, with what the target said of it.
@@ -65,8 +64,6 @@ class SourceConnections {
 
   std::uint32_t streams() const { return signals_.streams(); }
   PageSender& sender(std::uint32_t stream) { return streams_[stream]->sender; }
-  // The write counts of the pages that the target has from before; empty if there are none. Once.
-  std::vector<std::uint32_t> take_kept_counts() { return std::exchange(kept_counts_, {}); }
   // Another one, over which pages follow; null if there is none now. Nothing is reported.
   std::unique_ptr<Channel> connect_for_pages();
   void close() { streams_.clear(); }
@@ -96,7 +93,6 @@ class SourceConnections {
   SourceReports& reports_;
   bool is_connected_ = false;  // The target has accepted every stream.
   std::vector<std::unique_ptr<Stream>> streams_;
-  std::vector<std::uint32_t> kept_counts_;
 };
 
 }  // namespace failsim::node

@@ -28,18 +28,6 @@ std::optional<SourceGuest::Found> SourceGuest::find(const Wait& wait, std::strin
   return await(found_, wait, why);
 }
 
-std::optional<std::vector<std::uint32_t>> SourceGuest::count_writes_from_now(const Wait& wait,
-                                                                             std::string& why) {
-  ask([self = shared_from_this()](Guest* guest) {
-    std::string reason = "VM '" + self->order_.vm + "' has left " + self->node_;
-    if (guest == nullptr || guest->memory_to_send(reason) == nullptr) {
-      return self->guest_unavailable(reason);
-    }
-    self->tell(self->counts_, guest->count_writes_from_now());
-  });
-  return await(counts_, wait, why);
-}
-
 std::optional<Time> SourceGuest::freeze(const Wait& wait, std::string& why) {
   ask([self = shared_from_this()](Guest* guest) {
     if (guest == nullptr) {

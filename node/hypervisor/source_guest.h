@@ -39,9 +39,6 @@ class SourceGuest final : public FreezeObserver, public std::enable_shared_from_
   // Each asks once and waits for the answer. Nothing if the guest has none, which `why` says in a
   // sentence; or if the wait ended, which leaves `why` empty.
   std::optional<Found> find(const Wait& wait, std::string& why);
-  // Guest::count_writes_from_now().
-  std::optional<std::vector<std::uint32_t>> count_writes_from_now(const Wait& wait,
-                                                                  std::string& why);
   // It executes no more, whatever becomes of the transfer. When it stopped.
   std::optional<Time> freeze(const Wait& wait, std::string& why);
   // After freeze(): its state, as soon as none of its requests is under way at its disk.
@@ -76,7 +73,6 @@ class SourceGuest final : public FreezeObserver, public std::enable_shared_from_
 
   std::mutex mutex_;  // of the answers
   std::optional<Found> found_;
-  std::optional<std::vector<std::uint32_t>> counts_;
   std::optional<Time> stopped_;
   std::optional<DeviceState> state_;
   std::optional<std::string> unavailable_;

@@ -23,19 +23,6 @@ SourcePages::SourcePages(std::shared_ptr<GuestMemory> memory, SourceConnections&
   }
 }
 
-std::uint64_t SourcePages::mark_changed(const std::vector<std::uint32_t>& there,
-                                        const std::vector<std::uint32_t>& here) {
-  std::uint64_t kept = 0;
-  for (std::uint64_t page = 0; page < memory_->pages(); ++page) {
-    if (there[page] == here[page]) {
-      ++kept;
-    } else {
-      memory_->dirty().set(page);
-    }
-  }
-  return kept;
-}
-
 bool SourcePages::send_dirty(const std::function<bool()>& ends_early) {
   reports_.set_left(dirty_bytes());
   RoundSender::Hooks hooks;

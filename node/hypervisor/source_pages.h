@@ -33,12 +33,8 @@ class SourcePages final : public SourceMemory {
   SourcePages(std::shared_ptr<GuestMemory> memory, SourceConnections& connections,
               SourceSignals& signals, SharedLink& link, SourceReports& reports, Settings settings);
 
-  // What the first round has to send: everything,
+  // The first round sends every page.
   void mark_all() { memory_->dirty().set_all(); }
-  // or what has been written since the dirty bits were cleared, and pages that have another write
-  // count `there` than `here`. How many are kept: those whose counts are the same.
-  std::uint64_t mark_changed(const std::vector<std::uint32_t>& there,
-                             const std::vector<std::uint32_t>& here);
 
   std::uint64_t dirty_bytes() override { return memory_->dirty().count() * kPageBytes; }
   bool send_round() override { return send_dirty(settings_.is_suspended); }

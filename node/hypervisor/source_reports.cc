@@ -34,7 +34,6 @@ pb::MigrationStatistics SourceReports::statistics() const {
   statistics.set_zero_pages(link_.zero_pages.load());
   statistics.set_duplicate_pages(link_.copied_pages.load());
   statistics.set_compressed_pages(link_.compressed_pages.load());
-  statistics.set_kept_pages(kept_pages_.load());
   statistics.set_remaining_bytes(bytes_remaining_.load());
   sending_.fill_in_rate(statistics, boottime_now());
   return statistics;

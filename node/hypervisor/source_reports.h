@@ -49,7 +49,6 @@ class SourceReports {
 
   void keep_policy(const PrecopyPolicy& policy, bool is_forced);
   void set_wants_post_copy(bool wanted) { wants_post_copy_ = wanted; }
-  void set_kept_pages(std::uint64_t pages) { kept_pages_.store(pages); }
   // So much of the guest's memory is to be sent as of now.
   void set_left(std::uint64_t bytes);
   void round_ended(std::uint64_t dirty_bytes);
@@ -70,7 +69,6 @@ class SourceReports {
   std::atomic<std::uint64_t> bytes_taken_ = 0;
   std::atomic<std::uint64_t> first_round_bytes_ = 0;
   std::atomic<std::uint64_t> bytes_remaining_ = 0;  // as it is shown
-  std::atomic<std::uint64_t> kept_pages_ = 0;
   mutable std::mutex mutex_;
   std::optional<TransferReport> last_report_;
   pb::MigrationStatistics estimates_;  // of the latest round

@@ -11,20 +11,12 @@ constexpr Duration kReserveInterval = 2 * kMillisecond;
 
 }  // namespace
 
-TargetMemory::TargetMemory(const TransferOrder& order, std::string node, KeptPages* kept,
+TargetMemory::TargetMemory(const TransferOrder& order, std::string node,
                            MemoryBudget& budget, Workers& workers)
-    : order_(order), node_(std::move(node)), kept_(kept), budget_(budget), workers_(workers) {}
+    : order_(order), node_(std::move(node)), budget_(budget), workers_(workers) {}
 
 bool TargetMemory::find(Signal& signal, const std::atomic<bool>& dropped, Failure& failure) {
   const std::uint64_t bytes = order_.config.memory_bytes();
-  if (kept_ != nullptr) {
-    auto kept = kept_->take(order_.vm, order_.boot_id, bytes);
-    if (kept) {
-      memory_ = std::move(kept->memory);
-      kept_counts_ = std::move(kept->write_counts);
-      return true;
-    }
-  }
   if (!reserve(signal, dropped, failure)) return false;
   memory_ = std::make_shared<GuestMemory>(budget_, bytes);
   if (order_.config.modelled()) return true;
@@ -62,14 +54,6 @@ bool TargetMemory::map(const std::atomic<bool>& dropped) {
 Failure TargetMemory::refusal() const {
   return {VMTaskResult::kOutOfMemoryError,
           budget_.refusal(node_, order_.vm, order_.config.memory_bytes())};
-}
-
-void TargetMemory::let_go() {
-  if (memory_ != nullptr && is_kept()) {
-    kept_->keep(order_.vm, order_.boot_id, {std::move(memory_), take_kept_counts()});
-  } else {
-    give_back(std::move(memory_));
-  }
 }
 
 void TargetMemory::give_back(std::shared_ptr<GuestMemory> memory) const {

@@ -19,12 +19,12 @@ constexpr std::uint64_t kStateBytesMax = 4096;
 }  // namespace
 
 TargetStreams::TargetStreams(const TransferOrder& order, Nodes nodes, StreamSignals& signals,
-                             GuestMemory& memory, bool is_kept)
+                             GuestMemory& memory)
     : order_(order),
       nodes_(std::move(nodes)),
       signals_(signals),
       memory_(memory),
-      touched_(memory.pages(), is_kept) {}
+      touched_(memory.pages()) {}
 
 void TargetStreams::add(Fd socket, std::unique_ptr<DataFaults> faults) {
   const auto stream = static_cast<std::uint32_t>(streams_.size());
@@ -34,11 +34,10 @@ void TargetStreams::add(Fd socket, std::unique_ptr<DataFaults> faults) {
 }
 
 // Complete only when every stream has come to its end.
-bool TargetStreams::receive(std::vector<std::uint32_t> kept_counts, Failure& failure) {
+bool TargetStreams::receive(Failure& failure) {
   StreamGroup group(signals_);
   const auto work = [&](std::uint32_t stream) {
-    const Io welcomed =
-        stream == 0 ? welcome(0, std::exchange(kept_counts, {})) : welcome(stream, {});
+    const Io welcomed = welcome(stream);
     return welcomed == Io::kDone ? receive_stream(stream) : welcomed;
   };
   const StreamGroup::Outcome outcome = group.perform(work, [] {});
@@ -55,8 +54,8 @@ bool TargetStreams::receive(std::vector<std::uint32_t> kept_counts, Failure& fai
 
 // ---- on the thread of the stream ----------------------------------------------------------------
 
-Io TargetStreams::welcome(std::uint32_t stream, const std::vector<std::uint32_t>& kept_counts) {
-  std::vector<std::byte> frame = welcome_frame(kept_counts);
+Io TargetStreams::welcome(std::uint32_t stream) {
+  std::vector<std::byte> frame = welcome_frame();
   iovec piece{frame.data(), frame.size()};
   return streams_[stream]->channel.send(&piece, 1, kSetupSilenceLimit);
 }

@@ -42,16 +42,16 @@ class TargetStreams {
     pb::TransferRelease release;
   };
 
-  // All references must outlive it. With `is_kept` the memory has pages from before.
+  // All references must outlive it.
   TargetStreams(const TransferOrder& order, Nodes nodes, StreamSignals& signals,
-                GuestMemory& memory, bool is_kept);
+                GuestMemory& memory);
 
   // The connection of the next stream.
   void add(Fd socket, std::unique_ptr<DataFaults> faults);
-  // Once, when all are there: welcomes each stream, the first with the counts of the pages that are
-  // kept, and receives until all have come to their ends. False if one ended too early: `failure`
+  // Once, when all are there: welcomes each stream,
+  // and receives until all have come to their ends. False if one ended too early: `failure`
   // says why, or has no message if the signals were aborted from outside.
-  bool receive(std::vector<std::uint32_t> kept_counts, Failure& failure);
+  bool receive(Failure& failure);
   // After receive() was true: the state is there.
   Received& received() { return received_; }
 
@@ -67,7 +67,7 @@ class TargetStreams {
   };
 
   // ---- on the thread of the stream ----
-  Io welcome(std::uint32_t stream, const std::vector<std::uint32_t>& kept_counts);
+  Io welcome(std::uint32_t stream);
   Io receive_stream(std::uint32_t stream);
   // What comes beside pages; on stream 0, and the end of the others.
   bool take(Stream& from, std::uint32_t stream, const FrameHeader& header, bool& is_last);

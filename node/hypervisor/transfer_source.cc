@@ -124,9 +124,6 @@ void TransferSource::foresee(const std::optional<DirtyHabit>& guest) {
   reports_.keep_policy(policy_, false);
 }
 
-// The first round sends every page, but for those that the target has kept from before with the
-// same write count. The counts and the clear dirty bits are of one moment, because the guest thread
-// makes them.
 bool TransferSource::prepare_memory() {
   if (order_.grown_bytes > 0) grown_ = modelled_pages({DirtyHabit(), order_.grown_bytes});
   if (!guest_memory_->is_mapped()) {
@@ -142,15 +139,7 @@ bool TransferSource::prepare_memory() {
   settings.before_piece = [this] { pass_transfer_breakpoint(); };
   auto pages = std::make_unique<SourcePages>(guest_memory_, connections_, *signals_, link_,
                                              reports_, std::move(settings));
-  const std::vector<std::uint32_t> kept = connections_.take_kept_counts();
-  if (kept.empty()) {
-    pages->mark_all();
-  } else {
-    std::string why;
-    const auto counts = guest_->count_writes_from_now(wait_for_guest_, why);
-    if (!counts) return without_guest(why);
-    reports_.set_kept_pages(pages->mark_changed(kept, *counts));
-  }
+  pages->mark_all();
   memory_ = std::move(pages);
   return true;
 }

@@ -32,7 +32,7 @@ TransferTarget::TransferTarget(TransferOrder order, Site site, MemoryBudget& bud
       signal_(signals_.of(0)),
       sockets_(signals_.streams()),
       connected_(signals_.streams(), false),
-      memory_(order_, site_.node, site_.kept, budget, workers) {}
+      memory_(order_, site_.node, budget, workers) {}
 
 TransferTarget::~TransferTarget() {
   if (image_) memory_.give_back(std::move(image_->memory));
@@ -107,7 +107,7 @@ bool TransferTarget::prepare() {
   Failure failure;
   if (!memory_.find(signal_, dropped_, failure)) return fail(failure);
   streams_.emplace(order_, TargetStreams::Nodes{.source = site_.peer, .target = site_.node},
-                   signals_, memory_.get(), memory_.is_kept());
+                   signals_, memory_.get());
   {
     const std::lock_guard lock(mutex_);
     ready_ = true;
@@ -142,7 +142,7 @@ bool TransferTarget::wait_for_connections() {
 
 bool TransferTarget::receive() {
   Failure failure;
-  return streams_->receive(memory_.take_kept_counts(), failure) || fail(failure);
+  return streams_->receive(failure) || fail(failure);
 }
 
 bool TransferTarget::hold() {

@@ -4,9 +4,6 @@
 //   reserve, map, pre-fault -> ready -> connections accepted -> pages, device state, release ->
 //   (check before the resume) -> holds all
 //
-// If the VM has been here before and its pages are kept (kept_pages.h), they are the memory, and
-// the welcome tells their write counts.
-//
 // A frame that is not as it was sent ends the transfer, and the memory with it.
 //
 // The image then waits here for the guest order that makes it the guest (take_image), or for the
@@ -31,7 +28,6 @@
 #include "node/hypervisor/breakpoints.h"
 #include "node/hypervisor/channel.h"
 #include "node/hypervisor/image.h"
-#include "node/hypervisor/kept_pages.h"
 #include "node/hypervisor/memory_budget.h"
 #include "node/hypervisor/page_follower.h"
 #include "node/hypervisor/stream_group.h"
@@ -53,7 +49,6 @@ class TransferTarget {
     std::function<void(GuestMemory&)> image_fault;
     NodeId peer_id = kNoNode;
     HypervisorFaults* faults = nullptr;  // usually none
-    KeptPages* kept = nullptr;           // of this node; none: nothing is ever kept
     BreakpointSite breakpoints = {};
   };
 

@@ -173,7 +173,6 @@ MemberLoop::Outside Runtime::outside() {
   outside.state_changed = [this] {
     guest_feed_->state_changed();
     api_->state_changed();
-    drop_pages_of_the_gone();
     follow_state();
     control_.report();
     // The quorum may be lost again before the next look.
@@ -213,15 +212,6 @@ void Runtime::write_local_events(const std::vector<LocalEvent>& events) {
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
   const auto error = add_local_events(config_.directory, stamped(events, state(), now.count()));
   if (error) log(Level::kError, error->message);
-}
-
-// Where a VM that has left this node was deleted or started anew is for others to know: no order
-// tells.
-void Runtime::drop_pages_of_the_gone() {
-  hypervisor_->keep_pages_if([this](const std::string& name, std::uint64_t boot_id) {
-    const pb::Vm* vm = member().state().vm_of_guest(name);
-    return vm != nullptr && vm->boot_id() == boot_id;
-  });
 }
 
 LiveQueries::Config Runtime::live_config() {

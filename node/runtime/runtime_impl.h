@@ -135,7 +135,6 @@ class Runtime final : public NodeService, private ControlledService {
   void leave();
   void await_farewell(Time until, const std::function<void()>& then);
   void end_in_time(Time due);
-  void drop_pages_of_the_gone();
   void follow_state();
   void watch_quorum();
   void write_local_events(const std::vector<LocalEvent>& events);

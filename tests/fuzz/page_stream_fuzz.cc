@@ -68,7 +68,7 @@ void receive(std::span<const std::byte> stream, std::uint32_t index, std::uint32
     const ssize_t sent = send(out.get(), stream.data(), stream.size(), MSG_NOSIGNAL);
     require(sent == static_cast<ssize_t>(stream.size()));
   }
-  TouchedPages touched(kPages, false);
+  TouchedPages touched(kPages);
   PageReceiver receiver(in, memory, touched, index, streams);
   for (;;) {
     std::array<std::byte, kFrameHeaderBytes> bytes;

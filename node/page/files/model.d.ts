@@ -196,7 +196,6 @@ export type Migration = {
   zero_pages: number;
   duplicate_pages: number;
   compressed_pages: number;
-  kept_pages: number;
   digest_match: boolean | null;
   restarted_elsewhere: boolean;
   rounds_record: Array<Round>;

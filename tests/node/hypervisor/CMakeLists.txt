@@ -10,7 +10,6 @@ failsim_test(hypervisor_test
     frames_test.cc
     guest_test.cc
     host_memory_test.cc
-    kept_pages_test.cc
     migration_failure_test.cc
     migration_test.cc
     page_compression_test.cc

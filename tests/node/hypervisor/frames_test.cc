@@ -98,15 +98,6 @@ TEST(Frames, CopiesMustLieInMemoryAndHaveASeal) {
   EXPECT_FALSE(decode({{0, 1, kUnsettledSeal}}));
 }
 
-TEST(Frames, AWelcomeTellsTheWriteCountsOfWhatWasKept) {
-  const std::vector<std::uint32_t> counts = {1, 0, 0xfffffffe};
-  const std::vector<std::byte> frame = welcome_frame(counts);
-  const auto body = std::span(frame).subspan(kFrameHeaderBytes);
-  EXPECT_EQ(body.size(), counts.size() * kWriteCountBytes);
-  EXPECT_EQ(decode_write_counts(body), counts);
-  EXPECT_EQ(welcome_frame({}).size(), kFrameHeaderBytes);
-}
-
 TEST(Frames, ARefusalIsReadOnlyIfItIsWhole) {
   const std::string why = "node-2 has no memory left";
   std::vector<std::byte> frame = message_frame(FrameType::kRefusal, why);

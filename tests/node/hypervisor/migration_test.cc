@@ -39,9 +39,7 @@ TEST_F(Migration, TwentyInARowKeepEveryPageAndTheCounter) {
     EXPECT_EQ(there.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << there.error;
     const TransferReport back = migrate(two, 2, one, 1, vm);
     EXPECT_EQ(back.statistics.digest(), pb::MigrationStatistics::DIGEST_MATCH) << back.error;
-    const std::uint64_t told =
-        back.statistics.bytes_sent() + back.statistics.kept_pages() * kPageBytes;
-    EXPECT_GE(told, 64 * kMebibyte);
+    EXPECT_GE(back.statistics.bytes_sent(), 64 * kMebibyte);
     EXPECT_GE(back.statistics.rounds(), 1u);
   }
   expect_whole_journal();

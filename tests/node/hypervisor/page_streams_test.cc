@@ -102,7 +102,7 @@ class PageStreams : public testing::Test {
       budget.reserve(kStreamedPages * kPageBytes) == MemoryBudget::Answer::kGranted;
   GuestMemory source{budget, kStreamedPages* kPageBytes};
   GuestMemory target{budget, kStreamedPages* kPageBytes};
-  TouchedPages touched{kStreamedPages, false};
+  TouchedPages touched{kStreamedPages};
   Signal out_signal;
   Signal in_signal;
   std::optional<Channel> out;

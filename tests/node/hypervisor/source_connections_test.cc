@@ -10,10 +10,6 @@
 namespace failsim::node {
 namespace {
 
-std::vector<std::uint32_t> kept_counts() {
-  return std::vector<std::uint32_t>(pages_of(TestVm().config), 7);
-}
-
 TEST(SourceConnections, EachStreamSaysWhichItIsAndWhatItBrings) {
   TargetPort target = TargetPort::that_welcomes();
   SourceParts source(3);
@@ -33,19 +29,8 @@ TEST(SourceConnections, EachStreamSaysWhichItIsAndWhatItBrings) {
   }
 }
 
-TEST(SourceConnections, TheFirstWelcomeTellsWhatTheTargetHasKept) {
-  const std::vector<std::uint32_t> counts = kept_counts();
-  TargetPort target([&](const pb::TransferHello& hello) {
-    return welcome_frame(hello.stream() == 0 ? counts : std::vector<std::uint32_t>());
-  });
-  SourceParts source(2);
-  ASSERT_TRUE(source.connections.connect());
-  EXPECT_EQ(source.connections.take_kept_counts(), counts);
-  EXPECT_TRUE(source.connections.take_kept_counts().empty()) << "told once";
-}
-
-TEST(SourceConnections, KeptCountsOfAnotherSizeAreNoWelcome) {
-  TargetPort target([&](const pb::TransferHello&) { return welcome_frame({1, 2, 3}); });
+TEST(SourceConnections, AWelcomeWithABodyFailsTheTransfer) {
+  TargetPort target([&](const pb::TransferHello&) { return message_frame(FrameType::kWelcome, "body"); });
   SourceParts source;
   EXPECT_FALSE(source.connections.connect());
   EXPECT_NE(source.failure().find("got an invalid"), std::string::npos) << source.failure();
@@ -53,7 +38,7 @@ TEST(SourceConnections, KeptCountsOfAnotherSizeAreNoWelcome) {
 
 TEST(SourceConnections, AWelcomeThatIsNotAsItWasSentFailsTheTransfer) {
   TargetPort target([&](const pb::TransferHello&) {
-    std::vector<std::byte> frame = welcome_frame(kept_counts());
+    std::vector<std::byte> frame = welcome_frame();
     frame.back() ^= std::byte{1};
     return frame;
   });

@@ -37,12 +37,10 @@ class AskedGuest : public testing::Test {
   VolumeInMemory volume;
   MemoryBudget budget{256 * kMebibyte};
   Workers workers{1};
-  KeptPages kept{budget, workers};
   const std::shared_ptr<VolumePort> port = volume.port();
   GuestScheduler scheduler{1,
                            budget,
                            workers,
-                           kept,
                            *port,
                            [this](const Hypervisor::Reported& report) {
                              if (const auto* of_guest = std::get_if<GuestReport>(&report))
@@ -77,19 +75,6 @@ TEST_F(AskedGuest, GivesTheMemoryItRunsIn) {
   ASSERT_TRUE(found.has_value()) << why;
   EXPECT_TRUE(found->memory->is_mapped());
   EXPECT_EQ(found->memory->pages(), vm.config.memory_bytes() / kPageBytes);
-}
-
-TEST_F(AskedGuest, CountsItsWritesAndClearsItsDirtyBitsAtOneMoment) {
-  vm.config.set_dirty_bytes_per_second(0);
-  start();
-  const auto asked = guest();
-  const auto found = asked->find(wait, why);
-  ASSERT_TRUE(found.has_value()) << why;
-  found->memory->dirty().set_all();
-  const auto counts = asked->count_writes_from_now(wait, why);
-  ASSERT_TRUE(counts.has_value()) << why;
-  EXPECT_EQ(*counts, std::vector<std::uint32_t>(found->memory->pages(), 1)) << "of its boot";
-  EXPECT_EQ(found->memory->dirty().count(), 0u);
 }
 
 TEST_F(AskedGuest, HasStoppedBeforeItsLastRequestAtTheDiskIsAnswered) {

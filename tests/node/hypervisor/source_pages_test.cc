@@ -53,23 +53,6 @@ TEST_F(Pages, TheFirstRoundSendsAllOfThemAndTheNextNone) {
   EXPECT_EQ(pages_sent(), kSourcePages);
 }
 
-TEST_F(Pages, ThoseWithTheSameCountAtTheTargetAreKept) {
-  std::vector<std::uint32_t> there(kSourcePages, 3);
-  std::vector<std::uint32_t> here(kSourcePages, 3);
-  here[17] = 4;
-  there[700] = 0;
-  EXPECT_EQ(pages->mark_changed(there, here), kSourcePages - 2);
-  ASSERT_TRUE(pages->send_round());
-  EXPECT_EQ(pages_sent(), 2u);
-}
-
-TEST_F(Pages, OneThatWasWrittenSinceItWasCountedIsSentAlthoughItsCountIsTheSame) {
-  const std::vector<std::uint32_t> counts(kSourcePages, 3);
-  memory->dirty().set(17);
-  EXPECT_EQ(pages->mark_changed(counts, counts), kSourcePages);
-  EXPECT_EQ(pages->dirty_bytes(), kPageBytes);
-}
-
 TEST_F(Pages, ATransferThatIsToStandStillLeavesTheRoundToTheNext) {
   pages->mark_all();
   is_suspended.store(true);

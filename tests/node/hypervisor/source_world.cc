@@ -67,7 +67,7 @@ TargetPort::TargetPort(Answer answer) {
 }
 
 TargetPort TargetPort::that_welcomes() {
-  return TargetPort([](const pb::TransferHello&) { return welcome_frame({}); });
+  return TargetPort([](const pb::TransferHello&) { return welcome_frame(); });
 }
 
 std::vector<pb::TransferHello> TargetPort::hellos() {

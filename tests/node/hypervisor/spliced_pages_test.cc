@@ -117,7 +117,7 @@ class SplicedPages : public testing::Test {
   MemoryBudget budget{2 * kSplicedMemoryBytes};
   GuestMemory source{budget, kSplicedMemoryBytes};
   GuestMemory target{budget, kSplicedMemoryBytes};
-  TouchedPages touched{kSplicedMemoryPages, false};
+  TouchedPages touched{kSplicedMemoryPages};
   bool corrupts = false;
   std::function<void()> before_acknowledge = [] {};  // runs on the receiving thread
   Signal out_signal;

@@ -43,7 +43,7 @@ class TargetOfStreams : public testing::Test {
     memory = std::make_unique<GuestMemory>(reserved(), kArrivingPages * kPageBytes);
     ASSERT_TRUE(is_modelled || memory->map());
     streams.emplace(order, TargetStreams::Nodes{.source = "node1", .target = "node2"}, signals,
-                    *memory, false);
+                    *memory);
     for (Fd& source : sources) {
       int ends[2];
       ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends), 0);
@@ -100,9 +100,7 @@ class TargetOfStreams : public testing::Test {
   }
 
   // ---- what becomes of it ----
-  bool receive(std::vector<std::uint32_t> kept_counts = {}) {
-    return streams->receive(std::move(kept_counts), failure);
-  }
+  bool receive() { return streams->receive(failure); }
   void expect_refused_after_state(const pb::TransferRelease& release) {
     say(0, state_frame());
     say_release(release);
@@ -156,14 +154,13 @@ TEST_F(TargetOfStreams, HasAllThatCameWhenAllStreamsHaveEnded) {
   EXPECT_FALSE(streams->received().missing.has_value());
 }
 
-TEST_F(TargetOfStreams, TellsTheFirstStreamWhatItHasKeptAndWelcomesTheOthers) {
-  const std::vector<std::uint32_t> counts(kArrivingPages, 4);
+TEST_F(TargetOfStreams, WelcomesEveryStream) {
   say(0, state_frame());
   say_release(release());
   end(1);
-  ASSERT_TRUE(receive(counts)) << failure.message;
-  EXPECT_EQ(heard(0), welcome_frame(counts));
-  EXPECT_EQ(heard(1), welcome_frame({}));
+  ASSERT_TRUE(receive()) << failure.message;
+  EXPECT_EQ(heard(0), welcome_frame());
+  EXPECT_EQ(heard(1), welcome_frame());
 }
 
 TEST_F(TargetOfStreams, ClosesItsConnectionsWhenItGoes) {

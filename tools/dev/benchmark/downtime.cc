@@ -31,7 +31,6 @@ constexpr std::chrono::seconds kAtWork{2};  // before it is migrated
 constexpr char kRate[] = "512MiB/s";
 
 // The VM rewrites half of its memory at the speed of the link.
-// Each run has a new VM: a target that has had the VM before keeps its pages.
 void measure_rewriting(const TestCluster& cluster, const std::string& pattern, std::uint32_t runs,
                        Report& report) {
   const std::string of = "512 MiB, " + pattern;
