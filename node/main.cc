@@ -38,6 +38,7 @@
 #include "node/volume/volume_main.h"
 #include "storage/backup.h"
 #include "storage/conversion/directory.h"
+#include "storage/conversion/settings.h"
 #include "storage/directory_lock.h"
 #include "storage/failpoint_board.h"
 #include "storage/posix_file.h"
@@ -130,7 +131,7 @@ int format(const FormatOptions& options) {
   identity.store_id = is_witness(options.node)
                           ? store_of_witness()
                           : store_id_of(bootstrap.value(), options.node, options.generation);
-  identity.bootstrap = bootstrap.value();
+  identity.bootstrap = conversion::converted_bootstrap(bootstrap.value());
   const auto format_with = [&](const Recovered& content) {
     const auto error = RocksStore::format(store_path(options.directory), identity, {}, content);
     return error ? refuse(*error) : kExitDone;

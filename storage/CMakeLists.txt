@@ -35,5 +35,6 @@ add_library(conversion STATIC
   conversion/directory.cc
   conversion/new_start.cc
   conversion/older_reasons.cc
-  conversion/rows.cc)
+  conversion/rows.cc
+  conversion/settings.cc)
 target_link_libraries(conversion PUBLIC storage)

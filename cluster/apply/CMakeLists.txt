@@ -35,6 +35,7 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/reset.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/resource.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/snapshot_mark.cc
+  ${CMAKE_CURRENT_SOURCE_DIR}/storage_move.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/storage_spaces.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/stored_hardware.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/unclustered.cc

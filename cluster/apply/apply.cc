@@ -36,6 +36,7 @@
 #include "cluster/apply/resource.h"
 #include "cluster/apply/snapshot_mark.h"
 #include "cluster/apply/storage_spaces.h"
+#include "cluster/apply/storage_move.h"
 #include "cluster/apply/unclustered.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"

@@ -11,6 +11,7 @@
 #include "cluster/apply/migration_failure.h"
 #include "cluster/apply/registration.h"
 #include "cluster/apply/resource.h"
+#include "cluster/apply/storage_move.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
 #include "cluster/apply/work.h"

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cluster/apply/hardware_edit.h"
+#include "cluster/apply/storage_move.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/hardware.h"
 #include "cluster/hardware/passive_settings.h"
@@ -85,6 +86,13 @@ void disown(ClusterState& state, const DiskFile& file) {
   for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints())
     use_path(*checkpoint.mutable_settings());
   state.put(std::move(hardware));
+}
+
+pb::Disk as_row(const DiskFile& file) {
+  pb::Disk disk = file.disk;
+  if (file.owner != nullptr)
+    disk.set_settings("WrittenBytes=" + std::to_string(std::min(file.file_bytes, passive::kAny64)));
+  return disk;
 }
 
 Result<std::string> move_target(const ClusterState& state, pb::Disk disk,
@@ -168,10 +176,19 @@ void move_paths(Change& change, const std::function<std::string(const std::strin
   }
 }
 
-void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume) {
+void separate_own_disk(ClusterState& state, const pb::Vm& vm) {
+  const std::optional<DiskFile> file = find_disk(state, own_disk_path(vm));
+  if (!file || file->owner == nullptr) return;
+  disown(state, *file);
+  state.put(as_row(*file));
+}
+
+void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume,
+                      bool keeps_disks) {
   const auto moved = [&](const std::string& path) {
     const std::string from = volume_of_path(state, as_folder(path));
-    const bool stays = from.empty() || folded(path).ends_with(".iso") || find_disk(state, path);
+    const bool stays = from.empty() || folded(path).ends_with(".iso") || find_disk(state, path) ||
+                       (keeps_disks && path != hardware_row(state, vm.name()).settings().path());
     return stays ? path : path_on(path, volume);
   };
   pb::Hardware hardware = hardware_row(state, vm.name());
@@ -220,10 +237,7 @@ void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
   ClusterState& state = change.state();
   const Result<DiskFile> file = existing_disk(state, request.path());
   if (!file) return change.refuse(file.error());
-  pb::Disk disk = file.value().disk;
-  if (file.value().owner != nullptr)
-    disk.set_settings("WrittenBytes=" +
-                      std::to_string(std::min(file.value().file_bytes, passive::kAny64)));
+  pb::Disk disk = as_row(file.value());
   if (auto error = passive::check_expected(passive::Part::kDisk, disk.settings(),
                                            request.expected_settings()))
     return change.refuse(*error);
@@ -234,11 +248,17 @@ void apply_set_disk(Change& change, const pb::Request::SetDisk& request) {
   if (!to) return change.refuse(to.error());
   const std::string key = folded(disk.path());
   disk.set_settings(settings.take());
+  std::set<std::string> users = state.file_index().vms_using(key);
+  if (file.value().owner != nullptr) users.insert(file.value().owner->name());
+  const pb::Vm* user = users.empty() ? nullptr : state.vm(*users.begin());
+  const auto move = user == nullptr ? std::nullopt : disk_move(state, *user, disk, to.value());
+  if (const auto error = move ? storage_move_refused(state, *user, *move) : std::nullopt)
+    return change.refuse(*error);
   // The disk may leave or enter a Paused volume.
-  change.applied().vms.merge(state.file_index().vms_using(key));
-  if (file.value().owner != nullptr) change.applied().vms.insert(file.value().owner->name());
+  change.applied().vms.merge(users);
   disown(state, file.value());
   state.put(std::move(disk));
+  if (move) return begin_storage_move(change, *user, *move);
   if (!request.to().empty())
     move_paths(change,
                [&](const std::string& path) { return folded(path) == key ? to.value() : path; });

@@ -18,8 +18,11 @@ void delete_disks_of(Change& change, const pb::Vm& vm);
 void move_paths(Change& change, const std::function<std::string(const std::string&)>& moved);
 
 // Moves those files of the VM to `volume` that are on another volume and have no row: its
-// configuration, and the disks that were attached without being created.
-void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume);
+// configuration, and unless `keeps_disks`, the disks that were attached without being created.
+void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume,
+                      bool keeps_disks);
+// Gives the disk that the VM was created with a row of its own, so that it no longer follows the VM.
+void separate_own_disk(ClusterState& state, const pb::Vm& vm);
 
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request);
 void apply_resize_disk(Change& change, const pb::Request::ResizeDisk& request);

@@ -95,9 +95,9 @@ bool is_failing_over_live(const ClusterState& state, const pb::Vm& group) {
 // Returns the resources that an administrator has taken offline, and all that depend on them.
 std::set<std::string> held_offline(const ClusterState& state, const std::string& group) {
   std::set<std::string> held;
-  if (const pb::Vm* vm = state.vm(group); vm && is_off(*vm) && has_separate_configurations(state)) {
+  if (const pb::Vm* vm = state.vm(group); vm && is_off(*vm)) {
     held.insert(vm_resource(group));
-    if (!is_registered(state, *vm)) held.insert(configuration_resource(group));
+    if (!is_registered(*vm)) held.insert(configuration_resource(group));
   }
   const auto is_held = [&held](const Clause& clause) {
     return std::ranges::all_of(clause,
@@ -285,6 +285,7 @@ void apply_move_group(Change& change, const pb::Request::MoveGroup& request) {
     migrate.set_target(request.target());
     migrate.set_target_name(request.target_name());
     migrate.set_ignore_locked(request.ignore_locked());
+    if (is_off(*found)) migrate.set_type(pb::MOVE_QUICK);
     return apply_migrate(change, migrate);
   }
   const pb::Node* target = state.node(request.target());

@@ -119,6 +119,7 @@ void apply_stop_group(Change& change, const pb::Command::StopGroup& command) {
   }
   if (holds_memory(group)) {
     change.begin(group, way_offline(change, group), 0);
+    if (group.has_operation()) group.mutable_operation()->set_is_for_offline(!command.for_drain());
     use_up_next_offline_action(change, group.name());
   }
   change.put(std::move(group));

@@ -116,7 +116,7 @@ std::optional<Error> not_empty(const ClusterState& state, const pb::Node& node) 
 // Windows evicts a node whatever runs on it. Here its VMs are turned off first, so that none can
 // run twice. That needs the node to be Up, and an unclustered VM would have no computer afterwards.
 bool may_lose_roles(const ClusterState& state, const pb::Node& node) {
-  return state.cluster_dword("EvictionProtectsRoles") == 0 && node.state() == pb::NODE_UP &&
+  return node.state() == pb::NODE_UP &&
          std::ranges::none_of(state.groups_on(node.id()), &pb::Vm::is_unclustered);
 }
 

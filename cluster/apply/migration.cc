@@ -61,8 +61,6 @@ std::vector<FailedCheck> failed_at_its_turn(ClusterState& state, const pb::Task&
   asked.set_target(job.target());
   asked.set_source(job.only_from());
   asked.set_ignore_locked(job.ignores_lock());
-  // A job is a live migration, even if its VM has been turned off while it waited.
-  asked.set_only_live(true);
   std::vector<FailedCheck> failed = failed_checks(state, *state.vm(job.vm()), asked);
   state.put(waiting);
   return failed;
@@ -125,7 +123,7 @@ bool begin_migration(Change& change, TaskId id) {
   pb::MigrationJob& job = *task.mutable_job();
   pb::Vm vm = *state.vm(job.vm());
   const std::vector<FailedCheck> failed = failed_at_its_turn(state, task);
-  if (!failed.empty() && !fails_in_setup(state, failed)) {
+  if (!failed.empty() && !fails_in_setup(failed)) {
     end_waiting_migration(change, vm, MigrationState::kFailure, JobState::kException,
                           result_of_checks(failed), joined(failed), failed.front().check);
     return false;
@@ -326,7 +324,7 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   vm.set_origin(pb::ORIGIN_IMAGE);
   vm.set_image_job(id);
   vm.set_image_attempt(attempt);
-  if (migrates_like_windows(change.state())) vm.set_migrated_ns(change.state().policy_time());
+  vm.set_migrated_ns(change.state().policy_time());
   note_arrival(change, vm, source);
   change.vm_event("owner", vm)
       .text("from", change.state().names().node(source))

@@ -46,11 +46,6 @@ void settle_adapters(Change& change, const pb::Vm& found) {
   change.put_intent(std::move(vm));
 }
 
-void warn_of_local_file(Change& change, const pb::Vm& vm) {
-  const std::string warning = local_file_warning(change.state(), vm);
-  if (!warning.empty()) change.vm_event("local-file", vm).text("reason", warning);
-}
-
 // Returns the node whose switches the command has reconfigured, or null.
 const pb::Node* rewired_node(const Change& change) {
   const pb::Request::SetProperty& set = change.command().request().set_property();
@@ -107,7 +102,6 @@ void settle_needs(Change& change) {
     if (vm == nullptr) continue;
     const pb::Vm& before = change.row_before(*vm);
     const bool has_moved = before.owner() != vm->owner();
-    if (has_moved) warn_of_local_file(change, *vm);
     // Only a request changes the adapters themselves.
     if (has_moved || before.owner_incarnation() != vm->owner_incarnation() ||
         holds_memory(before) != holds_memory(*vm) || change.command().has_request()) {

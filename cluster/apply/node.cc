@@ -98,11 +98,15 @@ void take_off(Change& change, pb::Vm& vm) {
   close_undo_disks(change, vm);
 }
 
+bool is_going_offline(const pb::Vm& vm) {
+  return vm.requested() == pb::REQUESTED_OFFLINE || vm.operation().is_for_offline();
+}
+
 // What a client has asked to start is none of the cluster's failovers.
 bool fails_over_by_itself(const ClusterState& state, const pb::Vm& vm,
                           const pb::Command::Failover::Assignment& assignment) {
   const bool is_asked_for =
-      (is_starting(vm) && vm.operation().task() != 0) || vm.requested() == pb::REQUESTED_OFFLINE;
+      (is_starting(vm) && vm.operation().task() != 0) || is_going_offline(vm);
   return assignment.to() != vm.owner() && !is_asked_for && !vm.is_preempted() &&
          !vm.stopped_for_drain() && (is_wanted(state, vm) || vm.left_failed());
 }
@@ -245,7 +249,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
        !recovery_of(change.state(), vm_resource(vm.name()), vm.restarts_ns(), now).restarts);
   if (!moves && has_tried_all) begin_retry_round(vm);
   // A group that an operator is taking offline does not fail over: it is off before it moves.
-  const bool goes_offline = vm.requested() == pb::REQUESTED_OFFLINE;
+  const bool goes_offline = is_going_offline(vm);
   if (goes_offline) {
     change.abandon(vm, VMTaskResult::kUnexpectedError,
                    {Code::kOperationAborted, called_first(vm) + " was taken offline.", ""});
@@ -292,7 +296,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
 
 void begin_isolation(Change& change, pb::Node& node) {
   const ClusterState& state = change.state();
-  const Duration period = state.lease_length() - state.detection_time();
+  const Duration period = state.isolation_period();
   if (period == 0) return;
   node.set_isolated(true);
   change.event("node-isolated", "node/" + node.name(), node.id())
@@ -342,6 +346,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
                          VMTaskResult::kOutOfMemoryError, error, false);
   }
   const bool was_asked_to_start = is_starting(vm) && vm.operation().task() != 0;
+  const bool goes_offline = is_going_offline(vm);
   change.abandon(vm, VMTaskResult::kOutOfMemoryError, error);
   if (!was_asked_to_start && !of.waits_for_others()) {
     change.vm_event("vm-waits-for-room", vm).reason(reason);
@@ -349,7 +354,7 @@ void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   take_off(change, vm);
   vm.set_waits_for_room(!was_asked_to_start);
   change.lose_resources(vm);
-  if (vm.requested() == pb::REQUESTED_OFFLINE) give_up_start(vm);
+  if (goes_offline) give_up_start(vm);
   change.put(std::move(vm));
 }
 

@@ -126,10 +126,7 @@ std::set<NodeId> acknowledging_hosts(const ClusterState& state, const pb::Reques
   if (request.has_create_vm()) return {};
   const Operands operands = operands_of(state, request);
   std::vector<const pb::Vm*> vms = users_of_disk(state, operands.open_disk);
-  const bool is_about_disks =
-      operands.uses_all_disks || !operands.files.empty() || request.has_remove_drive();
-  if (!operands.vm.empty() && (is_about_disks || state.cluster_dword("HardwareNeedsHost") != 0))
-    vms.push_back(state.vm(state.vm_name(operands.vm)));
+  if (!operands.vm.empty()) vms.push_back(state.vm(state.vm_name(operands.vm)));
   std::set<NodeId> hosts;
   for (const pb::Vm* vm : vms) {
     if (vm != nullptr && owner_lives(state, *vm)) hosts.insert(vm->owner());

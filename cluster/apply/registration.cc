@@ -23,7 +23,7 @@ const pb::Vm* vm_of_request(const ClusterState& state, const pb::Request& reques
 }
 
 const pb::Vm* vm_with_separate_resource(const ClusterState& state, const std::string& resource) {
-  const pb::Vm* vm = has_separate_configurations(state) ? vm_of_resource(state, resource) : nullptr;
+  const pb::Vm* vm = vm_of_resource(state, resource);
   return vm == nullptr || vm->is_unclustered() ? nullptr : vm;
 }
 
@@ -32,9 +32,9 @@ const pb::Vm* vm_with_separate_resource(const ClusterState& state, const std::st
 std::optional<Error> unregistered_refusal(const ClusterState& state, const pb::Request& request) {
   const bool is_for_role = request.has_migrate() || request.has_cancel_migration() ||
                            request.has_delete_vm() || request.set_vm().has_clustered();
-  if (is_for_role || !has_separate_configurations(state)) return std::nullopt;
+  if (is_for_role) return std::nullopt;
   const pb::Vm* vm = vm_of_request(state, request);
-  if (vm == nullptr || is_registered(state, *vm)) return std::nullopt;
+  if (vm == nullptr || is_registered(*vm)) return std::nullopt;
   return Error{Code::kGroupNotFound,
                "Hyper-V does not know VM '" + vm->name() +
                    "', because its configuration resource is offline.",
@@ -45,9 +45,11 @@ std::optional<Error> unregistered_refusal(const ClusterState& state, const pb::R
 
 void stop_configuration(Change& change, const std::string& group) {
   const pb::Vm* found = change.state().vm(group);
-  if (found == nullptr || !has_separate_configurations(change.state())) return;
+  if (found == nullptr) return;
   pb::Vm vm = *found;
   vm.set_stops_configuration(true);
+  if (vm.has_operation() && vm.requested() != pb::REQUESTED_OFFLINE)
+    vm.mutable_operation()->set_is_for_offline(true);
   change.put(std::move(vm));
 }
 

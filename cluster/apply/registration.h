@@ -1,6 +1,6 @@
-// Takes the two resources of a VM offline and online separately, if the cluster property
-// `SeparateVmConfiguration` is 1. While its configuration resource is offline, a VM is not
-// registered with Hyper-V (is_registered() in cluster/state/resource_view.h).
+// Takes the two resources of a VM offline and online separately. While its configuration resource
+// is offline, a VM is not registered with Hyper-V (is_registered() in
+// cluster/state/resource_view.h).
 #pragma once
 
 #include <optional>

@@ -71,22 +71,11 @@ class CopyUpdate {
     change_.event(kind, "volume/" + volume_.name(), node).text("of", state_.node(node)->name());
   }
 
-  // Without S2DStrictMaintenance, a script need not wait for a repair before the next node.
-  bool must_hurry() const {
-    if (state_.cluster_dword("S2DStrictMaintenance") != 0) return false;
-    if (std::ranges::all_of(in_maintenance_, [this](NodeId id) { return is_stale(id); }))
-      return false;
-    std::set<NodeId> missing = nodes_without_copy(state_, volume_);
-    missing.insert(in_maintenance_.begin(), in_maintenance_.end());
-    return missing.size() > tolerated_;
-  }
-
   // Returns true if a repair has ended.
   bool end_repairs() {
     const std::size_t before = stale_count();
     for (const Repair& repair : repairs_of(state_, volume_)) {
-      const bool is_due = repair.until <= state_.policy_time();
-      if (!is_due && !(is_in_service(repair.node) && must_hurry())) continue;
+      if (repair.until > state_.policy_time()) continue;
       volume_.mutable_stale_copies()->erase(find_stale(repair.node));
       report("volume-repaired", repair.node);
     }

@@ -26,14 +26,6 @@ std::string of_volume_called(const std::string& name) {
   return "Volume '" + name + "'";
 }
 
-// Nothing if there is none: the request is refused then.
-std::optional<pb::SharedVolume> known_volume(Change& change, const std::string& typed) {
-  const std::string name = volume_called(change.state(), typed);
-  if (change.state().has(ObjectKind::kVolume, name)) return volume_named(change.state(), name);
-  change.refuse(no_such_volume(typed));
-  return std::nullopt;
-}
-
 void put_volume(Change& change, pb::SharedVolume volume) {
   change.applied().volumes = true;
   change.state().put(std::move(volume));
@@ -71,51 +63,6 @@ void set_offline(Change& change, const std::string& typed, bool is_offline) {
   accept_for_volume(change, volume->name(), is_offline ? "offline" : "online");
 }
 
-std::optional<Error> storage_move_refused(const ClusterState& state, const pb::Vm& vm,
-                                          const std::string& to) {
-  const std::string files = "The files of VM '" + vm.name() + "'";
-  if (auto error = vm_busy(vm)) return error;
-  if (state.open_migration(vm) != nullptr) {
-    return Error{Code::kInvalidState, "VM '" + vm.name() + "' has a queued migration.",
-                 "Wait for it, or run 'failsim migrate cancel " + quoted_name(vm.name()) + "'."};
-  }
-  if (to == volume_of(vm)) {
-    return Error{Code::kInvalidParameter, files + " are already on '" + to + "'.",
-                 "Choose another volume: 'failsim volume list'."};
-  }
-  std::vector<std::string> needed = volumes_of(state, vm);
-  needed.push_back(to);
-  for (const std::string& volume : needed) {
-    if (auto error = volume_unavailable(state, volume)) return error;
-  }
-  const pb::Node& owner = *state.node(vm.owner());
-  if (owner.state() != pb::NODE_UP || owner.incarnation() != vm.owner_incarnation()) {
-    return Error{Code::kNodeNotAvailable, "The owner of VM '" + vm.name() + "' is not Up.",
-                 "Wait until the VM has failed over."};
-  }
-  for (const pb::Disk* disk : disks_to_move(state, vm, to)) {
-    const std::string path = path_on(disk->path(), to);
-    if (!find_disk(state, path)) continue;
-    return Error{Code::kFileExists, "The file '" + path + "' exists.",
-                 "Delete it, or choose another volume."};
-  }
-  if (const auto why = lacks_space(state, to, bytes_to_move(state, vm, to))) {
-    return Error{Code::kWriteFault, files + " cannot be moved. " + *why,
-                 "Choose another volume, or raise the Size of this one."};
-  }
-  const std::vector<const pb::Vm*> owned = state.groups_on(owner.id());
-  const auto moving = static_cast<std::uint64_t>(std::count_if(
-      owned.begin(), owned.end(), [](const pb::Vm* one) { return one->has_storage_move(); }));
-  if (moving <
-      state.property(ObjectKind::kNode, owner.name(), "MaximumStorageMigrations").number()) {
-    return std::nullopt;
-  }
-  return Error{Code::kClusterBusy,
-               owner.name() + " has reached its limit of " + std::to_string(moving) +
-                   " storage moves (MaximumStorageMigrations).",
-               "Try again when a storage move has ended: 'failsim task list'."};
-}
-
 }  // namespace
 
 void settle_volume(Change& change, const std::string& name) {
@@ -129,10 +76,16 @@ void settle_volume(Change& change, const std::string& name) {
   }
 }
 
+std::optional<pb::SharedVolume> known_volume(Change& change, const std::string& typed) {
+  const std::string name = volume_called(change.state(), typed);
+  if (change.state().has(ObjectKind::kVolume, name)) return volume_named(change.state(), name);
+  change.refuse(no_such_volume(typed));
+  return std::nullopt;
+}
+
 void balance_volumes(Change& change, NodeId to) {
   const ClusterState& state = change.state();
-  if (!state.has_windows_values() || state.cluster_dword("CsvBalancer") == 0 ||
-      state.node(to)->paused())
+  if (state.cluster_dword("CsvBalancer") == 0 || state.node(to)->paused())
     return;
   std::map<NodeId, std::size_t> coordinated;
   std::vector<pb::SharedVolume> movable;
@@ -234,72 +187,6 @@ void apply_move_volume(Change& change, const pb::Request::MoveVolume& request) {
     enter_state(change, *volume, {pb::VOLUME_PAUSED, to, 0, in_words("a client has moved it")});
   }
   accept_for_volume(change, name, "move");
-}
-
-// ---- Storage migration --------------------------------------------------------------------------
-
-void apply_move_storage(Change& change, const pb::Request::MoveStorage& request) {
-  const ClusterState& state = change.state();
-  const pb::Vm* found = state.vm(request.vm());
-  if (found == nullptr) return change.refuse(no_such_vm(request.vm()));
-  if (request.volume().empty()) {
-    return change.refuse({Code::kInvalidParameter, "The target volume is missing.",
-                          "Give it with --to; 'failsim volume list' shows the volumes."});
-  }
-  const std::optional<pb::SharedVolume> target = known_volume(change, request.volume());
-  if (!target) return;
-  const std::string& to = target->name();
-  if (const auto error = storage_move_refused(state, *found, to)) return change.refuse(*error);
-  pb::Vm vm = *found;
-  const std::uint64_t bytes = bytes_to_move(state, vm, to);
-  const Duration takes = std::max(time_to_pass(state, volume_of(vm), vm.owner(), bytes),
-                                  time_to_pass(state, to, vm.owner(), bytes));
-  pb::Vm::StorageMove& move = *vm.mutable_storage_move();
-  move.set_task(change.create_task("move-storage", "vm/" + vm.name()));
-  move.set_to(to);
-  move.mutable_wait()->set_since_ns(state.policy_time());
-  move.mutable_wait()->set_until_ns(state.policy_time() + takes);
-  change.vm_event("storage-moves", vm)
-      .text("from", volume_of(vm))
-      .text("to", to)
-      .number("bytes", bytes);
-  change.accept(move.task());
-  change.put(std::move(vm));
-}
-
-void finish_storage_move(Change& change, pb::Vm& vm) {
-  const ClusterState& state = change.state();
-  const std::string to = vm.storage_move().to();
-  // A disk stays where it is if another one has taken its new path meanwhile.
-  std::set<std::string> moving = {folded(own_disk_path(vm))};
-  std::set<std::string> taken;
-  for (const pb::Disk* disk : disks_to_move(state, vm, to)) {
-    const std::string path = path_on(disk->path(), to);
-    if (!find_disk(state, path) && taken.insert(folded(path)).second)
-      moving.insert(folded(disk->path()));
-  }
-  if (!state.disks().empty()) {
-    move_paths(change, [&](const std::string& path) {
-      return moving.contains(folded(path)) ? path_on(path, to) : path;
-    });
-  }
-  move_other_files(change.state(), vm, to);
-  vm.set_volume(to);
-  change.vm_event("storage-moved", vm).text("to", vm.volume());
-  end_storage_move(change, vm, {});
-}
-
-void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure) {
-  change.complete(vm.storage_move().task(), result_of(failure), error_of(failure));
-  vm.clear_storage_move();
-}
-
-void abort_storage_move(Change& change, pb::Vm& vm, const std::string& reason) {
-  end_storage_move(change, vm,
-                   failure_of(VMTaskResult::kUnexpectedError,
-                              "The files of VM '" + vm.name() + "' stay on '" + volume_of(vm) +
-                                  "': " + reason + ".",
-                              "Move them again."));
 }
 
 void apply_turns(Change& change, const pb::Command::Turns& command) {

@@ -19,11 +19,8 @@ void settle_volume(Change& change, const std::string& name);
 // coordinators. A volume that a client moves stays there until the next such occasion.
 void balance_volumes(Change& change, NodeId to);
 std::optional<Error> volume_unavailable(const ClusterState& state, const std::string& name);
-void apply_move_storage(Change& change, const pb::Request::MoveStorage& request);
-void finish_storage_move(Change& change, pb::Vm& vm);
-void end_storage_move(Change& change, pb::Vm& vm, const pb::Failure& failure);
-// Fails the move because the node that performs it can no longer do so.
-void abort_storage_move(Change& change, pb::Vm& vm, const std::string& reason);
+// Refuses the request if there is no such volume.
+std::optional<pb::SharedVolume> known_volume(Change& change, const std::string& typed);
 void apply_turns(Change& change, const pb::Command::Turns& command);
 void apply_storage_seen(Change& change, const pb::Command::StorageSeen& command);
 

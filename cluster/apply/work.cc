@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "cluster/apply/storage_move.h"
 #include "cluster/apply/attempts.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/vm.h"

@@ -150,8 +150,7 @@ constexpr Reason kReasons[] = {
     {ReasonId::kVmPausedOnStorage, "vm-paused-on-storage", Subject::kVm, Severity::kCritical,
      "waiting for storage", "is waiting for storage", "See: failsim explain group NAME",
      "The VM cannot use one of its volumes, or its guest has waited for `GuestWaitThreshold` for a "
-     "disk write. Hyper-V shows a running VM as PausedCritical, but a wait only with "
-     "`PauseVmsWithoutStorage`."},
+     "disk write. Hyper-V shows a running VM as PausedCritical."},
     {ReasonId::kVmWaitingForPages, "vm-waiting-for-pages", Subject::kVm, Severity::kCritical,
      "waiting for pages", "is waiting for pages", "See: failsim explain migration NAME",
      "In post-copy, the guest has waited for `GuestWaitThreshold` for pages from the source node."},

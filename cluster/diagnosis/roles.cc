@@ -52,7 +52,7 @@ bool waits_for_disk(const ClusterState& state, const pb::Vm& vm) {
 bool is_paused_critical(const ClusterState& state, const pb::Vm& vm) {
   return lacks_volume(state, vm) ||
          (waits_for_disk(state, vm) && is_storage_silent(*state.node(vm.owner())) &&
-          !vm.is_unclustered() && state.cluster_dword("PauseVmsWithoutStorage") != 0);
+          !vm.is_unclustered());
 }
 
 std::optional<ReasonId> storage_reason(const ClusterState& state, const pb::Vm& vm) {
@@ -176,7 +176,7 @@ bool Examination::check_storage(const pb::Vm& vm) {
             " do not complete in time (GuestWaitThreshold).";
   } else if (cause.empty()) {
     cause = is_paused_by_isolation(state_, vm)
-                ? "An isolated node cannot use Cluster Shared Volumes (PauseIsolatedVms)."
+                ? "An isolated node cannot use Cluster Shared Volumes."
                 : "One of its volumes is Paused.";
   }
   add(*reason, vm, std::move(cause));

@@ -112,8 +112,8 @@ inline constexpr EventKind kKinds[] = {
      0,
      false},
     {"local-file",
-     "A VM with a file on a local drive has a new owner node, which Windows would not allow "
-     "(`LocalFilesPinVms`).",
+     "A VM with a file on a local drive got a new owner node. Only the history of an upgraded "
+     "cluster has this event.",
      {kVm, {"reason", kText, "which file is local"}},
      EventLevel::kWarning,
      0,

@@ -238,7 +238,7 @@ std::optional<Index> Leadership::propose(Time now, pb::Command command, raft::Ou
     return log_.reconfigure(now, step_of(replica_.state(), command.change_seat()),
                             command.SerializeAsString(), out);
   }
-  const bool isolates = replica_.state().lease_length() > replica_.state().detection_time();
+  const bool isolates = replica_.state().isolation_period() > 0;
   if (isolates && command.has_node_down() && !command.node_down().fenced()) {
     pb::Command::NodeDown& down = *command.mutable_node_down();
     *down.mutable_leases_left() = grantor_.left(down.node(), now);

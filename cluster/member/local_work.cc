@@ -142,19 +142,13 @@ void LocalWork::follow_leases(const ClusterState& state, const LeaseHolder& leas
   }
 }
 
-Time LocalWork::next_deadline(const ClusterState& state, const LeaseHolder& lease,
-                              Time latest) const {
-  const auto consider = [&](LeaseKind kind, std::string_view property) {
-    const Time end = lease.until(kind);
-    if (end != 0 && end < latest && state.cluster_dword(property) != 0) latest = end;
+Time LocalWork::next_deadline(const LeaseHolder& lease, Time latest) const {
+  const auto consider = [&](LeaseKind kind) {
+    if (const Time end = lease.until(kind); end != 0) latest = std::min(latest, end);
   };
-  if (!has_role_lease_expired_) consider(LeaseKind::kRoles, "PauseIsolatedVms");
-  if (!has_vm_lease_expired_) consider(LeaseKind::kVms, "EndVmsWithoutQuorum");
+  if (!has_role_lease_expired_) consider(LeaseKind::kRoles);
+  if (!has_vm_lease_expired_) consider(LeaseKind::kVms);
   return latest;
-}
-
-void LocalWork::properties_changed(const ClusterState& state, Effects& out) {
-  if (has_role_lease_expired_ || is_storage_silent_) order_storage_access(state, out);
 }
 
 void LocalWork::take(const StorageSilence& silence, const ClusterState& state, Effects& out) {
@@ -165,8 +159,7 @@ void LocalWork::take(const StorageSilence& silence, const ClusterState& state, E
 bool LocalWork::lacks_storage(const ClusterState& state, const pb::Vm& vm) const {
   // An unclustered guest would stay paused if the Cluster service stopped meanwhile.
   return (has_role_lease_expired_ && pauses_when_isolated(state, vm)) ||
-         (is_storage_silent_ && !vm.is_unclustered() &&
-          state.cluster_dword("PauseVmsWithoutStorage") != 0);
+         (is_storage_silent_ && !vm.is_unclustered());
 }
 
 void LocalWork::order_storage_access(const ClusterState& state, Effects& out) {
@@ -181,7 +174,6 @@ void LocalWork::order_storage_access(const ClusterState& state, Effects& out) {
 
 // The hypervisor remembers a lost boot, so later orders need not repeat this one.
 void LocalWork::terminate_guests(const ClusterState& state, Effects& out) {
-  if (state.cluster_dword("EndVmsWithoutQuorum") == 0) return;
   for (const auto& [name, last] : guests_) {
     const pb::Vm* vm = state.vm_of_guest(name);
     const bool has_guest = last.want == pb::GUEST_RUNNING || last.want == pb::GUEST_FROZEN;

@@ -35,12 +35,11 @@ class LocalWork {
                  Time now, Effects& out);
   // The lease changed: sources that wait for one granted after their Move entry may finish.
   void lease_changed(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
-  // Pauses, resumes or ends guests if a lease has expired or returned since the last call, as
-  // PauseIsolatedVms and EndVmsWithoutQuorum say. Safety does not depend on it.
+  // Pauses, resumes or ends guests if a lease has expired or returned since the last call.
+  // Safety does not depend on it.
   void follow_leases(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
   // Returns when follow_leases() has something to do, or `latest` if that is earlier.
-  Time next_deadline(const ClusterState& state, const LeaseHolder& lease, Time latest) const;
-  void properties_changed(const ClusterState& state, Effects& out);
+  Time next_deadline(const LeaseHolder& lease, Time latest) const;
   // The state was replaced by a snapshot: every VM anew.
   void reconcile_all(const ClusterState& state, const LeaseHolder& lease, Time now, Effects& out);
   // Orders the guests that this process owns when it starts. Only an imported state has such VMs.
@@ -56,7 +55,7 @@ class LocalWork {
   // because the state may not know of it.
   void end_if_inherited(const GuestReport& report, Effects& out) const;
   void take(const TransferReport& report, std::int64_t at = 0);
-  // Pauses or resumes the guests, as PauseVmsWithoutStorage says.
+  // Pauses or resumes the guests when storage stops or begins to answer.
   void take(const StorageSilence& silence, const ClusterState& state, Effects& out);
   // What was said of the VM is said anew: of an older row it means nothing.
   void row_changed(const std::string& vm);

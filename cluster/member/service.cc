@@ -138,7 +138,7 @@ Time Member::Service::earliest_deadline() const {
       std::min({raft_.next_deadline(), serves() ? bulletins_.next_deadline(now_) : kNever,
                 clients_.next_deadline(raft_.leader() != kNoNode), leadership_.next_deadline(),
                 pauses_.next_deadline()});
-  return std::max(local_.next_deadline(state(), lease_, next), now_);
+  return std::max(local_.next_deadline(lease_, next), now_);
 }
 
 QuorumView Member::Service::quorum(Time now) const {
@@ -470,7 +470,6 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
   }
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
   leadership_.applied(now_, *command, applied, entry->index());
-  if (applied.cluster_properties) local_.properties_changed(state(), *out_);
   if (command->has_request()) hand_over_pause_rules();
   last_seen_.entry_applied(command->wall_time_ns());
   if (serves()) {

@@ -84,7 +84,7 @@ pb::Request::Migrate request_of(const Action& action) {
   migrate.set_vm(action.group->name());
   migrate.set_target(action.target);
   migrate.set_target_name(node_name(action.target));
-  migrate.set_type(action.move_type);
+  migrate.set_type(is_off(*action.group) ? pb::MOVE_QUICK : action.move_type);
   migrate.set_ignore_locked(action.ignores_lock);
   // The cluster does not wait for the pre-copy of a busy guest that will not converge.
   migrate.mutable_parameters()->set_on_no_convergence(pb::NO_CONVERGENCE_SWITCH);

@@ -47,7 +47,7 @@ void choose_start(const ClusterState& state, const std::string& name, Request& r
 // Hyper-V starts a VM where it is. Only the cluster can find memory for it.
 bool start_lacks_memory(const ClusterState& state, const std::string& name) {
   const pb::Vm* vm = state.vm(state.vm_name(name));
-  return vm != nullptr && state.cluster_dword("StartFindsMemory") == 0 &&
+  return vm != nullptr && 
          state.memory_free(*state.node(vm->owner())) < vm->config().memory_bytes();
 }
 
@@ -68,28 +68,17 @@ std::string group_of_lone_vm(const ClusterState& state, const std::string& resou
   return view.type == kVmType && state.resources_of(view.group).empty() ? view.group : "";
 }
 
-// The resource of a VM has no row of its own, and goes online and offline as its group.
+// The resource of a VM has no row of its own, and goes online as its group.
 void address_group_of_vm(const ClusterState& state, pb::Request& request) {
-  const bool is_online = request.has_online_resource();
-  if (!is_online && !request.has_offline_resource()) return;
-  // The group would take the configuration resource offline, too.
-  if (!is_online && has_separate_configurations(state)) return;
-  const std::string group =
-      group_of_lone_vm(state, is_online ? request.online_resource().resource()
-                                        : request.offline_resource().resource());
-  if (group.empty()) return;
-  if (is_online) {
-    request.mutable_online_group()->set_group(group);
-  } else {
-    request.mutable_offline_group()->set_group(group);
-  }
+  if (!request.has_online_resource()) return;
+  const std::string group = group_of_lone_vm(state, request.online_resource().resource());
+  if (!group.empty()) request.mutable_online_group()->set_group(group);
 }
 
 }  // namespace
 
 void choose_place(const ClusterState& state, pb::Request::Migrate& request) {
   if (state.vm(state.vm_name(request.vm())) == nullptr) return;
-  if (request.type() == pb::MOVE_LIVE && migrates_like_windows(state)) request.set_only_live(true);
   choose_target(state, request.vm(), request.type(), request);
 }
 

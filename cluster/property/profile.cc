@@ -15,12 +15,17 @@ constexpr auto windows_defaults(std::uint32_t year) {
       {"AutoBalancerMode", is_resilient ? 2U : 0U},
       {"ClusSvcRegroupPruningTimeout", 5},
       {"ClusterGroupWaitDelay", 120},
+      {"DefaultBootTime", 10'000},
       {"DynamicQuorum", 1},
+      {"FailoverThreshold", UINT32_MAX, ObjectKind::kGroup},
       // Older releases lack this property, and each host allows two live migrations.
       {"MaximumParallelMigrations", year >= 2022 ? 1U : 2U},
       {"QuarantineThreshold", is_resilient ? 3U : 0U},
+      {"RebootTime", 180'000},
+      {"ReportDeadComputers", 0},
       {"ResiliencyDefaultPeriod", is_resilient ? 240U : 0U},
       {"SameSubnetThreshold", year >= 2019 ? 20U : 10U},
+      {"Speed", 200, ObjectKind::kVolume},
   });
 }
 
@@ -38,6 +43,10 @@ constexpr Profile kProfiles[] = {{kFastProfile, {}, 2022},
 
 std::span<const Profile> profiles() {
   return kProfiles;
+}
+
+const Profile& newest_profile() {
+  return profiles().back();
 }
 
 const Profile* find_profile(std::string_view name) {

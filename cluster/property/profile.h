@@ -1,7 +1,8 @@
 // The profiles: named sets of default values, chosen with the cluster property `Profile`.
 //
 // The defaults in the property table are those of the profile `fast`, which fails over within
-// seconds. Every other profile has the defaults of one Windows Server release.
+// seconds. Every other profile has the defaults and the times of one Windows Server release. The
+// rules are the same in all of them.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +18,9 @@ inline constexpr std::string_view kFastProfile = "fast";
 
 struct Profile {
   struct Default {
-    std::string_view property;  // the name of a cluster property
+    std::string_view property;
     std::uint32_t value;
+    ObjectKind kind = ObjectKind::kCluster;
   };
 
   bool is_windows() const { return name != kFastProfile; }
@@ -29,6 +31,8 @@ struct Profile {
 };
 
 std::span<const Profile> profiles();
+// `--realistic` is a name for this profile.
+const Profile& newest_profile();
 // Ignores letter case and spaces. Returns null if there is no such profile.
 const Profile* find_profile(std::string_view name);
 // Returns "fast, 2012R2, ... or 2025".

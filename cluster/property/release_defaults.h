@@ -1,4 +1,4 @@
-// The defaults that the cluster property `ValuesLikeWindows` adds to those of the profile.
+// The defaults of a Windows Server release that also apply in the profile `fast`.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,6 @@ struct ReleaseDefault {
 inline constexpr ReleaseDefault kReleaseDefaults[] = {
     {"BlockCacheSize", 0, 2016},
     {"ClusSvcHangTimeout", 60, 2012},
-    {"CsvBalancer", 1},
     {"EnableNetBIOS", 2, 2012},
     {"EnableNetBIOS", 0},
     {"HangRecoveryAction", 3, 2012},

@@ -12,6 +12,7 @@
 #include "cluster/state/configuration.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/job_row.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/property_views.h"
 #include "cluster/state/resource_view.h"
@@ -136,7 +137,7 @@ ClusterState ClusterState::born(const pb::Bootstrap& bootstrap) {
   }
   state.erase_property(ObjectKind::kCluster, "", kDisksJson);
   pb::Cluster bounded = state.cluster();
-  bounded.set_lease_bound_ns(state.detection_time());
+  bounded.set_lease_bound_ns(state.role_lease_length());
   state.put(std::move(bounded));
   return state;
 }
@@ -302,11 +303,7 @@ SiteId ClusterState::preferred_site(ObjectKind kind, const std::string& group) c
 
 void ClusterState::read_settings() {
   const Value* profile = stored_property(ObjectKind::kCluster, "", "Profile");
-  const Value* realism = stored_property(ObjectKind::kCluster, "", "Realistic");
-  realism_ = realism == nullptr ? Realism::kOff : static_cast<Realism>(realism->number());
-  const Profile* unnamed = realism_ == Realism::kOff ? &profiles().front() : &profiles().back();
-  profile_ = profile == nullptr ? unnamed : find_profile(profile->text());
-  has_windows_values_ = cluster_dword("ValuesLikeWindows") != 0;
+  profile_ = profile == nullptr ? &profiles().front() : find_profile(profile->text());
   Layout layout{cluster_dword("SiteCount"), cluster_dword("NetworkCount"),
                 cluster_dword("SiteLatency") * kMillisecond};
   for (const auto* table : {&nodes_, &evicted_}) {
@@ -324,7 +321,9 @@ void ClusterState::read_settings() {
   constexpr std::uint32_t kIsolatedAlways = 2;
   const bool isolates = cluster_dword("ResiliencyLevel") == kIsolatedAlways;
   const std::uint32_t seconds = isolates ? cluster_dword("ResiliencyDefaultPeriod") : 0;
-  lease_length_ = detection_time() + std::min(seconds, kLongestIsolation) * kSecond;
+  isolation_period_ = std::min(seconds, kLongestIsolation) * kSecond;
+  role_lease_length_ =
+      role_lease_length_for(detection_time(), cluster_dword("LogElectionTimeout") * kMillisecond);
 }
 
 std::uint64_t ClusterState::memory_free(const pb::Node& node) const {

@@ -26,7 +26,6 @@
 #include "cluster/property/clusprop.h"
 #include "cluster/property/profile.h"
 #include "cluster/property/property_table.h"
-#include "cluster/property/realistic.h"
 #include "cluster/proto/hardware.pb.h"
 #include "cluster/proto/state.pb.h"
 #include "cluster/state/file_index.h"
@@ -141,9 +140,6 @@ class ClusterState {
   }
   std::vector<std::string> objects_with(ObjectKind kind, std::string_view property) const;
   const Profile& profile() const { return *profile_; }
-  // Returns true if the cluster property `ValuesLikeWindows` is 1.
-  bool has_windows_values() const { return has_windows_values_; }
-  Realism realism() const { return realism_; }
   // The value of a DWORD property of the cluster that the table declares.
   std::uint32_t cluster_dword(std::string_view name) const;
   MigrationState migration_state(const std::string& vm) const;
@@ -155,9 +151,11 @@ class ClusterState {
   // SameSubnetDelay x SameSubnetThreshold, and CrossSiteDelay x CrossSiteThreshold.
   const TimeByDistance& detection_times() const { return detection_times_; }
   Duration detection_time() const { return detection_times_.longest(); }
-  // How long guests run on without a word from the cluster: the detection time, and for how long a
-  // node may be isolated (node_trouble.h).
-  Duration lease_length() const { return lease_length_; }
+  Duration role_lease_length() const { return role_lease_length_; }
+  // Returns for how long a node may be isolated (node_trouble.h).
+  Duration isolation_period() const { return isolation_period_; }
+  // Returns for how long guests keep running without a word from the cluster.
+  Duration lease_length() const { return role_lease_length_ + isolation_period_; }
   // SameSubnetDelay and CrossSiteDelay.
   const TimeByDistance& heartbeat_intervals() const { return heartbeat_intervals_; }
   Duration heartbeat_interval() const { return heartbeat_intervals_.shortest(); }
@@ -240,11 +238,10 @@ class ClusterState {
   bool has_ever_evicted_ = false;
   std::shared_ptr<ClusterNames> names_ = std::make_shared<ClusterNames>();
   const Profile* profile_ = nullptr;
-  Realism realism_ = Realism::kOff;
-  bool has_windows_values_ = false;
   TimeByDistance heartbeat_intervals_;
   TimeByDistance detection_times_;
-  Duration lease_length_ = 0;
+  Duration role_lease_length_ = 0;
+  Duration isolation_period_ = 0;
   Jobs jobs_in_flight_ = std::make_shared<std::set<TaskId>>();
   // Of the rows as they were when the changes were taken last, if anybody has asked: one for all
   // copies. Null before that.

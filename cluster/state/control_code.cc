@@ -85,7 +85,6 @@ pb::Request control_request(ControlCode code, const std::string& vm, NodeId targ
   request.mutable_migrate()->set_vm(vm);
   request.mutable_migrate()->set_target(target);
   request.mutable_migrate()->set_target_name(input);
-  request.mutable_migrate()->set_only_live(true);
   return request;
 }
 

@@ -21,7 +21,7 @@ inline constexpr std::string_view kWitnessDisk = "Cluster Disk 1";
 inline constexpr std::string_view kCoreGroups[] = {kAvailableStorage, kClusterGroup};
 inline constexpr std::string_view kCoreResources[] = {kClusterIpAddress, kClusterName};
 
-// With `ValuesLikeWindows`, the Cluster Group also has these resources from Windows Server 2016 on.
+// The Cluster Group also has these resources from Windows Server 2016 on.
 struct ServiceResource {
   std::string_view name;
   std::string_view type;

@@ -24,7 +24,7 @@ bool contains(const std::vector<NodeId>& nodes, NodeId node) {
 // As on Windows, the largest value stands for one less than the number of nodes.
 std::uint64_t failover_threshold(const ClusterState& state, const pb::Vm& group) {
   const std::uint64_t threshold = of_group(state, group.name(), "FailoverThreshold").number();
-  if (threshold != kNoThreshold || !state.profile().is_windows()) return threshold;
+  if (threshold != kNoThreshold) return threshold;
   return std::max<std::uint64_t>(state.nodes().size(), 2) - 1;
 }
 

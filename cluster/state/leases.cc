@@ -11,7 +11,7 @@ LeaseKind lease_kind_of(const pb::Vm& group) {
 }
 
 LeaseTimes lease_lengths(const ClusterState& state) {
-  return {state.lease_length(), state.detection_time()};
+  return {state.lease_length(), state.role_lease_length()};
 }
 
 LeaseTimes lease_bounds(const ClusterState& state) {
@@ -25,8 +25,7 @@ bool is_unmonitored(const ClusterState& state, const pb::Vm& group) {
 }
 
 bool pauses_when_isolated(const ClusterState& state, const pb::Vm& vm) {
-  return !vm.is_unclustered() && state.cluster_dword("PauseIsolatedVms") != 0 &&
-         !volumes_of(state, vm).empty();
+  return !vm.is_unclustered() && !volumes_of(state, vm).empty();
 }
 
 bool is_paused_by_isolation(const ClusterState& state, const pb::Vm& vm) {

@@ -36,8 +36,8 @@ class Check {
   void place();
   void filter(const planner::Refusal& refusal);
   // Its memory goes along, while it runs.
-  bool is_live() const { return asked_.type() == pb::MOVE_LIVE && !may_be_off(); }
-  bool may_be_off() const { return is_off(vm_) && !asked_.only_live(); }
+  bool is_live() const { return asked_.type() == pb::MOVE_LIVE; }
+  bool may_be_off() const { return is_off(vm_) && !is_live(); }
 
   void fail(std::string_view check, CheckReturn returns, Code code, std::string message,
             std::string next) {
@@ -89,7 +89,7 @@ void Check::vm_state() {
   if (state == VmState::kRunning && !vm_.has_operation()) return;
   if (is_starting(vm_)) return;  // it waits until the VM runs
   std::string next = "Start it first: 'failsim vm start " + quoted_name(vm_.name()) + "'.";
-  if (is_off(vm_) && migrates_like_windows(state_)) {
+  if (is_off(vm_)) {
     next = "Start it first, or move it with a quick migration: --type quick.";
   } else if (vm_.has_operation()) {
     next = "Try again when its current operation has ended: 'failsim task list'.";
@@ -200,13 +200,8 @@ std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& 
   return {{"target", CheckReturn::kInvalidParameter, no_such_node(named)}};
 }
 
-bool migrates_like_windows(const ClusterState& state) {
-  return state.cluster_dword("MigrateLikeWindows") != 0;
-}
-
-bool fails_in_setup(const ClusterState& state, const std::vector<FailedCheck>& failed) {
-  return !failed.empty() && std::ranges::all_of(failed, &FailedCheck::is_made_in_setup) &&
-         migrates_like_windows(state);
+bool fails_in_setup(const std::vector<FailedCheck>& failed) {
+  return !failed.empty() && std::ranges::all_of(failed, &FailedCheck::is_made_in_setup);
 }
 
 std::optional<Error> new_obstacle(const ClusterState& state, const pb::MigrationJob& job) {

@@ -47,10 +47,8 @@ struct FailedCheck {
 std::vector<FailedCheck> failed_checks(const ClusterState& state, const pb::Vm& vm,
                                        const pb::Request::Migrate& asked);
 
-// Returns the cluster property `MigrateLikeWindows`.
-bool migrates_like_windows(const ClusterState& state);
 // Returns true if a migration with these failed checks begins, and then fails in Setup.
-bool fails_in_setup(const ClusterState& state, const std::vector<FailedCheck>& failed);
+bool fails_in_setup(const std::vector<FailedCheck>& failed);
 
 // Returns the error if a change since the job began has made its target unfit for the VM.
 std::optional<Error> new_obstacle(const ClusterState& state, const pb::MigrationJob& job);

@@ -28,10 +28,6 @@ bool is_quarantined(const pb::Node& node, Duration policy_now) {
 }
 
 bool note_departure(const ClusterState& state, pb::Node& node) {
-  // Departures are counted if the threshold has ever been set, even to 0.
-  const bool counts =
-      state.profile().is_windows() || state.is_set(ObjectKind::kCluster, "", "QuarantineThreshold");
-  if (!counts) return false;
   const Duration now = state.policy_time();
   auto& departures = *node.mutable_departures_ns();
   departures.Add(now);

@@ -40,7 +40,6 @@ Demand::Demand(const ClusterState& cluster, const pb::Vm* row, pb::Trigger why, 
   if (!group->only_group()) needs = needs_of(cluster, group->name());
   // An unclustered VM takes its files along, as in a shared-nothing migration.
   if (!group->is_unclustered()) pinned_by = local_file(cluster, *group);
-  if (pinned_by && cluster.cluster_dword("LocalFilesPinVms") == 0) pinned_by.reset();
   if (way > Way::kStart) unreadable = lost_file(cluster, *group);
   site = cluster.preferred_site(ObjectKind::kGroup, group->name());
   if (site == kNoSite) site = cluster.layout().site_of(group->owner());

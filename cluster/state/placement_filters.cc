@@ -293,7 +293,7 @@ constexpr Filter kFilters[] = {
      "no eligible node has its storage path"},
     {FilterId::kLocalFiles,
      {"local files",
-      "With `LocalFilesPinVms`, a VM that has a file on a local drive runs only on its own node.",
+      "A VM that has a file on a local drive runs only on its own node.",
       {kNewGroup}},
      "local file",
      has_local_files,

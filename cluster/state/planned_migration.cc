@@ -119,7 +119,7 @@ std::optional<Error> migration_refused(const ClusterState& state,
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
   const auto failed = failed_checks(state, *vm, request);
-  const bool begins = failed.empty() || (may_fail_in_setup && fails_in_setup(state, failed));
+  const bool begins = failed.empty() || (may_fail_in_setup && fails_in_setup(failed));
   if (!begins) return joined(failed);
   if (request.no_queue() && would_wait(state, vm->owner(), request.target())) {
     return Error{Code::kClusterBusy,

@@ -150,20 +150,13 @@ Value default_in_profile(const ClusterState& state, const std::string& object,
   if (spec.name == "HotFixes") return Value::multi_sz({"KB9000000 2025-01-01"});
   if (spec.name == "AvailableUpdates") return Value::multi_sz({"KB9000001"});
   if (spec.name == "BootTime") return Value::dword(state.cluster_dword("DefaultBootTime"));
-  if (spec.kind == ObjectKind::kCluster) {
-    for (const RealisticSetting& one : kRealisticSettings) {
-      if (state.realism() == Realism::kOff || one.property != spec.name) continue;
-      return Value::dword(state.realism() == Realism::kOnProcesses ? one.on_processes : one.in_virtual_time);
-    }
-    for (const Profile::Default& one : state.profile().defaults) {
-      if (one.property != spec.name) continue;
-      // The nodes of a ring do not know which of them can reach each other.
-      const bool is_supported = spec.name != "ClusSvcRegroupPruningTimeout" || !state.ring();
-      if (is_supported) return Value::dword(one.value);
-    }
-    return default_in_release(state, spec);
+  for (const Profile::Default& one : state.profile().defaults) {
+    if (one.kind != spec.kind || one.property != spec.name) continue;
+    // The nodes of a ring do not know which of them can reach each other.
+    const bool is_supported = spec.name != "ClusSvcRegroupPruningTimeout" || !state.ring();
+    if (is_supported) return Value::dword(one.value);
   }
-  return default_value(spec);
+  return spec.kind == ObjectKind::kCluster ? default_in_release(state, spec) : default_value(spec);
 }
 
 std::optional<Value> property_view(const ClusterState& state, ObjectKind kind,

@@ -69,19 +69,17 @@ Value resource_default(const ClusterState& state, const std::string& resource,
       state.resource(resource) == nullptr) {
     return Value::dword(0);
   }
-  if (!state.has_windows_values()) return default_value(spec);
   return default_in_release(state, spec, resource_named(state, resource).type);
 }
 
 Value default_in_release(const ClusterState& state, const PropertySpec& spec,
                          std::string_view resource_type) {
-  if (!state.has_windows_values()) return default_value(spec);
   const ReleaseDefault* row = find_release_default(spec.name, state.profile().year, resource_type);
   return row == nullptr ? default_value(spec) : Value::dword(row->value);
 }
 
 std::span<const ServiceResource> service_resources(const ClusterState& state) {
-  if (!state.has_windows_values() || state.profile().year < 2016) return {};
+  if (state.profile().year < 2016) return {};
   return kServiceResources;
 }
 

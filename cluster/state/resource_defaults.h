@@ -1,5 +1,5 @@
 // Computes the value of a resource's property that no client has set, and the part of the defaults
-// that depends on `ValuesLikeWindows`.
+// that depends on the release of the profile.
 #pragma once
 
 #include <span>

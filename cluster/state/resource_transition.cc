@@ -113,10 +113,9 @@ Duration next_check(Duration online_since, Duration after, Duration interval) {
   return online_since + ((after - online_since) / interval + 1) * interval;
 }
 
-Duration is_alive_interval(const ClusterState& state, const Settings& settings) {
+Duration is_alive_interval(const Settings& settings) {
   constexpr Duration kOfResourceType = 60 * kSecond;
-  const bool is_inherited =
-      state.has_windows_values() && settings.number("IsAlivePollInterval") == kNone;
+  const bool is_inherited = settings.number("IsAlivePollInterval") == kNone;
   return is_inherited ? kOfResourceType : settings.milliseconds("IsAlivePollInterval");
 }
 
@@ -140,7 +139,7 @@ std::optional<ResourceTransition> fail_a_check(const ClusterState& state,
                                in_words("It did not answer a check (DeadlockTimeout).")};
   if (looks == Answer::kSilence) return silent;
   if (is == Answer::kYes) return std::nullopt;
-  const Duration asked = std::min(next_check(since, told, is_alive_interval(state, settings)),
+  const Duration asked = std::min(next_check(since, told, is_alive_interval(settings)),
                                   looks == Answer::kNo ? first_look : kNever);
   if (is == Answer::kNo)
     return ResourceTransition{pb::RESOURCE_FAILED, asked, why(Why::IS_ALIVE_FAILED)};

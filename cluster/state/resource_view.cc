@@ -43,11 +43,11 @@ ResourceView view_of(const pb::Resource& row) {
           row.is_core()};
 }
 
-std::vector<ResourceView> views_of(const ClusterState& state, const pb::Vm& vm) {
+std::vector<ResourceView> views_of(const pb::Vm& vm) {
   const std::string configuration = called(kConfigurationType, vm.name());
   const pb::ResourceState of_vm = state_of_vm(vm);
   const pb::ResourceState of_configuration =
-      is_registered(state, vm) ? pb::RESOURCE_ONLINE : pb::RESOURCE_OFFLINE;
+      is_registered(vm) ? pb::RESOURCE_ONLINE : pb::RESOURCE_OFFLINE;
   return {{called(kVmType, vm.name()), vm.name(), kVmType, of_vm, {configuration}},
           {configuration, vm.name(), kConfigurationType, of_configuration, {}}};
 }
@@ -121,12 +121,8 @@ std::string configuration_resource(const std::string& vm) {
   return called(kConfigurationType, vm);
 }
 
-bool has_separate_configurations(const ClusterState& state) {
-  return state.cluster_dword("SeparateVmConfiguration") != 0;
-}
-
-bool is_registered(const ClusterState& state, const pb::Vm& vm) {
-  return !vm.stops_configuration() || !is_off(vm) || !has_separate_configurations(state);
+bool is_registered(const pb::Vm& vm) {
+  return !vm.stops_configuration() || !is_off(vm);
 }
 
 std::optional<ResourceView> witness_resource(const ClusterState& state) {
@@ -174,7 +170,7 @@ const pb::Vm* vm_of_resource(const ClusterState& state, const std::string& resou
 
 std::vector<ResourceView> resources_in(const ClusterState& state, const pb::Vm& group) {
   std::vector<ResourceView> views;
-  if (!group.only_group()) views = views_of(state, group);
+  if (!group.only_group()) views = views_of(group);
   for (const pb::Resource* row : state.resources_of(group.name())) views.push_back(view_of(*row));
   if (group.name() == kClusterGroup) {
     if (std::optional<ResourceView> witness = witness_resource(state))
@@ -188,7 +184,7 @@ ResourceView resource_named(const ClusterState& state, const std::string& name) 
   const pb::Vm* vm = vm_of_resource(state, name);
   if (vm == nullptr)
     return is_witness_resource(state, name) ? *witness_resource(state) : ResourceView();
-  const std::vector<ResourceView> views = views_of(state, *vm);
+  const std::vector<ResourceView> views = views_of(*vm);
   return views.front().name == name ? views.front() : views.back();
 }
 
@@ -238,8 +234,7 @@ GroupState group_state(const ClusterState& state, const pb::Vm& group) {
 }
 
 bool is_pending_in_migration(const ClusterState& state, const pb::Vm& group) {
-  return group.job() != 0 && migrates_like_windows(state) &&
-         group_state(state, group) != GroupState::kFailed;
+  return group.job() != 0 && group_state(state, group) != GroupState::kFailed;
 }
 
 }  // namespace failsim

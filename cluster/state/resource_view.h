@@ -39,10 +39,9 @@ std::string vm_resource(const std::string& vm);  // "Virtual Machine web"
 std::optional<Error> vm_resource_name_taken(const ClusterState& state, const std::string& vm);
 pb::ResourceState vm_resource_state(std::uint32_t vm_state);
 std::string configuration_resource(const std::string& vm);
-bool has_separate_configurations(const ClusterState& state);
 // Returns false while the VM's configuration resource is offline. Hyper-V then does not know the
 // VM.
-bool is_registered(const ClusterState& state, const pb::Vm& vm);
+bool is_registered(const pb::Vm& vm);
 // The Cluster Group shows the witness as a resource. That resource has no row, and ignores its
 // group: quorum must never wait for a group, whose moves need quorum.
 std::optional<ResourceView> witness_resource(const ClusterState& state);

@@ -149,7 +149,7 @@ std::optional<Duration> repairs_end_at(const ClusterState& state) {
 }
 
 std::optional<Error> degraded_space_refusal(const ClusterState& state, const pb::Node& node) {
-  if (!has_pool(state) || state.cluster_dword("S2DStrictMaintenance") == 0) return std::nullopt;
+  if (!has_pool(state)) return std::nullopt;
   for (const std::string& name : volume_names(state)) {
     const pb::SharedVolume volume = volume_named(state, name);
     std::set<NodeId> missing = nodes_without_copy(state, volume);

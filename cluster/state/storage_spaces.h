@@ -72,7 +72,7 @@ std::vector<Repair> repairs_of(const ClusterState& state, const pb::SharedVolume
 // Returns the policy time at which the last repair of any volume ends, if one is under way.
 std::optional<Duration> repairs_end_at(const ClusterState& state);
 
-// Returns error 5987 if `S2DStrictMaintenance` is 1 and it is unsafe to drain the node.
+// Returns error 5987 if it is unsafe to drain the node.
 std::optional<Error> degraded_space_refusal(const ClusterState& state, const pb::Node& node);
 
 }  // namespace failsim

@@ -120,7 +120,7 @@ std::optional<VmFile> local_file(const ClusterState& state, const pb::Vm& vm) {
 std::string local_file_warning(const ClusterState& state, const pb::Vm& vm) {
   const std::optional<VmFile> file = vm.is_unclustered() ? std::nullopt : local_file(state, vm);
   if (!file) return "";
-  return "On Windows, VM '" + vm.name() + "' could not leave its node: its " + describe(*file) +
+  return "VM '" + vm.name() + "' cannot leave its node: its " + describe(*file) +
          " is on a local drive.";
 }
 

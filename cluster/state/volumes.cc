@@ -35,9 +35,7 @@ std::uint64_t disk_bytes(const ClusterState& state, const pb::Vm& vm) {
 // Returns the size of the VM's own disk, its undo disks and its saved state.
 std::uint64_t own_bytes(const ClusterState& state, const pb::Vm& vm) {
   const bool has_disk = has_own_disk(hardware_row(state, vm.name()).settings());
-  const bool is_saved = vm.has_saved_state() || state_of(vm) == VmState::kSaving;
-  return (has_disk ? disk_bytes(state, vm) : 0) + undo_bytes(state, vm) +
-         (is_saved ? assigned_memory(vm) : 0);
+  return (has_disk ? disk_bytes(state, vm) : 0) + bytes_without_disks(state, vm);
 }
 
 // The state of a volume that has its coordinator.
@@ -147,6 +145,11 @@ std::uint64_t undo_bytes(const ClusterState& state, const pb::Vm& vm) {
       std::min<Wide>(written + vm.undo_bytes(), disk_bytes(state, vm)));
 }
 
+std::uint64_t bytes_without_disks(const ClusterState& state, const pb::Vm& vm) {
+  const bool is_saved = vm.has_saved_state() || state_of(vm) == VmState::kSaving;
+  return undo_bytes(state, vm) + (is_saved ? assigned_memory(vm) : 0);
+}
+
 std::uint64_t bytes_to_move(const ClusterState& state, const pb::Vm& vm,
                             const std::string& volume) {
   std::uint64_t bytes = own_bytes(state, vm);
@@ -158,7 +161,7 @@ std::uint64_t bytes_used(const ClusterState& state, const std::string& volume) {
   std::uint64_t bytes = 0;
   for (const auto& [name, vm] : state.vms()) {
     if (volume_of(*vm) == volume) bytes += own_bytes(state, *vm);
-    if (vm->storage_move().to() == volume) bytes += bytes_to_move(state, *vm, volume);
+    if (vm->storage_move().to() == volume) bytes += vm->storage_move().bytes();
   }
   for (const auto& [key, disk] : state.disks()) {
     if (volume_of_path(state, disk->path()) == volume) bytes += file_bytes_of(*disk);
@@ -171,7 +174,7 @@ std::map<std::string, std::uint64_t> bytes_used_by_volume(const ClusterState& st
   for (const auto& [name, vm] : state.vms()) {
     bytes[volume_of(*vm)] += own_bytes(state, *vm);
     const std::string& target = vm->storage_move().to();
-    if (!target.empty()) bytes[target] += bytes_to_move(state, *vm, target);
+    if (!target.empty()) bytes[target] += vm->storage_move().bytes();
   }
   for (const auto& [key, disk] : state.disks()) {
     const std::string volume = volume_of_path(state, disk->path());

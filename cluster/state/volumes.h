@@ -54,6 +54,8 @@ Duration time_to_pass(const ClusterState& state, const std::string& volume, Node
 
 // What its guest has written while the VM was Undoable, as of the last entry.
 std::uint64_t undo_bytes(const ClusterState& state, const pb::Vm& vm);
+// Returns the size of the VM's saved state and undo disks.
+std::uint64_t bytes_without_disks(const ClusterState& state, const pb::Vm& vm);
 // Returns the size of the files that a storage move takes to `volume`: the VM's own disk, its undo
 // disks, its saved state, and the attached disks that are on other volumes.
 std::uint64_t bytes_to_move(const ClusterState& state, const pb::Vm& vm, const std::string& volume);

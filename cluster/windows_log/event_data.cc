@@ -151,10 +151,6 @@ std::string blackout_seconds(const EntryFacts& facts) {
   return decimal_seconds(blackout_of(facts) + (50 * kMillisecond), 1);
 }
 
-std::string exact_blackout_seconds(const EntryFacts& facts) {
-  return decimal_seconds(blackout_of(facts), 3);
-}
-
 std::string reason_text(const EntryFacts& facts) {
   return event_field(facts.event, "reason").text();
 }

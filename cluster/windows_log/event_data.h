@@ -28,7 +28,6 @@ std::string migration_error(const EntryFacts& facts);
 std::string migration_failure(const EntryFacts& facts);
 std::string migration_seconds(const EntryFacts& facts);
 std::string blackout_seconds(const EntryFacts& facts);
-std::string exact_blackout_seconds(const EntryFacts& facts);
 std::string reason_text(const EntryFacts& facts);
 // Returns a space and a sentence with the reason, or nothing if the event has no reason.
 std::string cause(const EntryFacts& facts);

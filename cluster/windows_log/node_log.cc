@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "cluster/state/node_ids.h"
-#include "cluster/windows_log/event_data.h"
 #include "cluster/windows_log/event_match.h"
 
 namespace failsim {
@@ -13,22 +12,6 @@ namespace {
 
 // Record IDs follow from the numbers of the cluster events, so they survive the loss of old events.
 constexpr std::uint64_t kRecordIdsPerEvent = 100;
-
-// Earlier releases gave these events other data than Windows does.
-constexpr std::uint16_t kEventsWithOwnData[] = {1062,  1069,  1125,  1126,  1127,  1128,
-                                                1129,  1130,  1137,  1251,  20415, 20417,
-                                                21111, 21119, 21300, 21301, 21304, 21307};
-
-std::vector<std::string> released_properties(const WindowsLogEntry& entry,
-                                             const EntryFacts& facts) {
-  const EventOrigin& origin = entry.event->origin;
-  if (std::ranges::count(kEventsWithOwnData, entry.event->id) == 0) return entry.data;
-  std::vector<std::string> values = {event_data::object_name(facts)};
-  if (!origin.has_user_data) return values.front() == entry.data.front() ? entry.data : values;
-  values.push_back(event_data::vm_guid(facts));
-  if (!origin.is_of_cluster) values.push_back(event_data::exact_blackout_seconds(facts));
-  return values;
-}
 
 std::string filled_message(const WindowsEvent& event, const std::vector<std::string>& values) {
   std::string message;
@@ -101,7 +84,6 @@ class NodeLogBuilder {
   NodeLogBuilder(const ClusterState& state, NodeId node)
       : state_(state),
         node_(node),
-        is_like_windows_(has_windows_event_data(state)),
         writers_(state) {}
 
   void add(const LocalEvent& local) {
@@ -150,7 +132,6 @@ class NodeLogBuilder {
     WindowsLogEntry& entry =
         append(written, facts.event.wall_time_ns(), facts.event.number(), std::move(values));
     entry.source = &facts.event;
-    if (!is_like_windows_) entry.properties = released_properties(entry, facts);
   }
 
   WindowsLogEntry& append(const WindowsEvent& written, std::int64_t time, std::uint64_t number,
@@ -160,13 +141,12 @@ class NodeLogBuilder {
     std::string message = filled_message(written, values);
     values.resize(static_cast<std::size_t>(std::ranges::count_if(
         written.values, [](const WindowsEvent::Value& value) { return !value.name.empty(); })));
-    entries_.push_back({time, &written, nullptr, record_id, std::move(message), values, values});
+    entries_.push_back({time, &written, nullptr, record_id, std::move(message), std::move(values)});
     return entries_.back();
   }
 
   const ClusterState& state_;
   const NodeId node_;
-  const bool is_like_windows_;
   EntryWriters writers_;
   std::vector<WindowsLogEntry> entries_;
   std::uint64_t last_number_ = 0;
@@ -206,10 +186,6 @@ std::vector<std::uint64_t> events_seen_by(const ClusterState& state, NodeId node
 std::string message_of(const LocalEvent& event) {
   const WindowsEvent* written = find_windows_event(event.id);
   return written == nullptr ? "" : filled_message(*written, event.data);
-}
-
-bool has_windows_event_data(const ClusterState& state) {
-  return state.cluster_dword("WindowsEventData") != 0;
 }
 
 }  // namespace failsim

@@ -20,9 +20,6 @@ struct WindowsLogEntry {
   std::uint64_t record_id;        // It increases within each log, with gaps.
   std::string message;
   std::vector<std::string> data;  // These are the named values of `event`, in order.
-  // These equal `data` if the cluster property WindowsEventData is 1. Otherwise they begin with the
-  // values that earlier releases had.
-  std::vector<std::string> properties;
 };
 
 // Returns the entries of all logs, the oldest first.
@@ -32,6 +29,5 @@ std::vector<WindowsLogEntry> windows_log(const ClusterState& state, NodeId node,
 std::vector<std::uint64_t> events_seen_by(const ClusterState& state, NodeId node);
 // Returns an empty text if the ID is unknown.
 std::string message_of(const LocalEvent& event);
-bool has_windows_event_data(const ClusterState& state);
 
 }  // namespace failsim

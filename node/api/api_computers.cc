@@ -52,12 +52,8 @@ void Api::get_computers(const CallPtr& call) {
           has_nodes ? boost::json::value(json_of(model::node_object(snapshot, *row))) : nullptr;
       computers.push_back(std::move(computer));
     }
-    boost::json::object settings;
-    for (const RealisticSetting& one : kRealisticSettings)
-      settings[one.property] = state.cluster_dword(one.property);
     answer(call, {{"cluster", state.cluster().name()},
                   {"clock", clock(node_)},
-                  {"settings", settings},
                   {"computers", computers}});
   };
   // With quorum, the node first catches up. If that fails, its own copy still serves.

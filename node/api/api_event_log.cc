@@ -17,9 +17,7 @@ namespace {
 boost::json::array log_entries(const ClusterState& state, NodeId node,
                                const std::vector<LocalEvent>& local) {
   boost::json::array entries;
-  const bool is_like_windows = has_windows_event_data(state);
-  const std::string computer =
-      state.names().node(node) + (is_like_windows ? "." + std::string(kDomain) : "");
+  const std::string computer = state.names().node(node) + "." + std::string(kDomain);
   for (const WindowsLogEntry& entry : windows_log(state, node, local)) {
     const WindowsEvent& event = *entry.event;
     boost::json::array data;
@@ -42,8 +40,7 @@ boost::json::array log_entries(const ClusterState& state, NodeId node,
         {"message", entry.message},
         {"data", std::move(data)},
         {"has_user_data", event.origin.has_user_data},
-        {"like_windows", is_like_windows},
-        {"properties", boost::json::array(entry.properties.begin(), entry.properties.end())},
+        {"properties", boost::json::array(entry.data.begin(), entry.data.end())},
         {"event",
          entry.source == nullptr ? boost::json::value() : render::event(*entry.source, state)}});
   }

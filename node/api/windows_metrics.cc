@@ -18,7 +18,7 @@ void collect_hyperv(const ClusterState& state, const pb::Node& host, Exposition&
   constexpr std::uint64_t kBytesOfPage = 4096;
   std::map<std::string_view, std::uint64_t> health = {{"ok", 0}, {"critical", 0}};
   for (const auto& [name, vm] : state.vms()) {
-    if (vm->owner() != host.id() || !is_registered(state, *vm)) continue;
+    if (vm->owner() != host.id() || !is_registered(*vm)) continue;
     ++health[vm->left_failed() || model::is_health_critical(state, *vm) ? "critical" : "ok"];
     if (!holds_memory(*vm)) continue;
     const std::string of_vm = labels({{"vm", name}});

@@ -53,6 +53,8 @@ class ActionLog {
 
   // Returns the action that has stopped the cluster, or null if a process has started since.
   const Action* cluster_stop() const;
+  // Returns true if every action has ended.
+  bool is_calm() const { return open_.empty(); }
   std::int64_t last_note_ns() const { return last_note_ns_; }
 
  private:

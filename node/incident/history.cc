@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "cluster/property/value_words.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/votes.h"
@@ -194,10 +195,15 @@ Duration History::detection_time(std::int64_t time) const {
                   state_.layout().sites > 1 ? detection_time("CrossSite", time) : 0);
 }
 
+Duration History::role_lease_length(std::int64_t time) const {
+  return role_lease_length_for(detection_time(time),
+                               cluster_value("LogElectionTimeout", time) * kMillisecond);
+}
+
 Duration History::lease_length(std::int64_t time) const {
   constexpr Duration kAlwaysIsolate = 2;
-  if (cluster_value("ResiliencyLevel", time) != kAlwaysIsolate) return detection_time(time);
-  return detection_time(time) + cluster_value("ResiliencyDefaultPeriod", time) * kSecond;
+  if (cluster_value("ResiliencyLevel", time) != kAlwaysIsolate) return role_lease_length(time);
+  return role_lease_length(time) + cluster_value("ResiliencyDefaultPeriod", time) * kSecond;
 }
 
 std::set<NodeId> History::voters(std::int64_t time) const {

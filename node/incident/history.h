@@ -79,6 +79,7 @@ class History {
   Duration detection_time(const std::string& distance, std::int64_t time) const;
   Duration detection_time(std::int64_t time) const;
   Duration lease_length(std::int64_t time) const;
+  Duration role_lease_length(std::int64_t time) const;
 
   std::set<NodeId> voters(std::int64_t time) const;
   // Events before this time are gone. It is 0 if all are kept.

@@ -125,7 +125,7 @@ std::vector<Setting> Inquiry::lease_settings(std::int64_t time) const {
   const Duration detection = history_.detection_time(time);
   std::vector<Setting> settings = heartbeat_settings(
       history_.detection_time("SameSubnet", time) == detection ? "SameSubnet" : "CrossSite", time);
-  if (history_.lease_length(time) > detection)
+  if (history_.lease_length(time) > history_.role_lease_length(time))
     settings.push_back(history_.setting("ResiliencyDefaultPeriod", time));
   return settings;
 }

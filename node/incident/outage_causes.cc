@@ -51,7 +51,7 @@ void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
     remark(draft, start,
            {"@ [was|were] paused, because # lost access to shared storage.",
             vm.object(),
-            {history_.setting("PauseIsolatedVms", start)},
+            {},
             interruption.from});
   } else if (outage.cause() == pb::Outage::STORAGE) {
     remark(origin, start, {"@ [was|were] paused to wait for #.", vm.object(), {}, outage.volume()});
@@ -145,8 +145,7 @@ Draft& Inquiry::cause_of(const Role& vm, const pb::Outage& outage) {
 }
 
 std::int64_t Inquiry::end_of_lease(std::int64_t time) const {
-  const bool pauses = history_.cluster_value("PauseIsolatedVms", time) != 0;
-  const Duration length = pauses ? history_.detection_time(time) : history_.lease_length(time);
+  const Duration length = history_.role_lease_length(time);
   // The last renewal may be one heartbeat old, and a node shortens its lease to allow for clock
   // drift.
   const Duration margin =

@@ -140,9 +140,9 @@ void Inquiry::add_unrecorded_outages() {
     if (stoppage.draft == nullptr) continue;
     if (stoppage.cause == pb::Outage::LEASE_EXPIRED) {
       // The lease of a role without a VM does not include the resiliency period.
-      if (!role.is_vm) stoppage.since -= end_of_lease(now_) - now_ - history_.detection_time(now_);
+      if (!role.is_vm) stoppage.since -= end_of_lease(now_) - now_ - history_.role_lease_length(now_);
       std::vector<Setting> settings = lease_settings(now_);
-      if (!role.is_vm || history_.cluster_value("PauseIsolatedVms", now_) != 0) settings.resize(2);
+      settings.resize(2);
       const bool has_stopped = stoppage.since <= now_;
       if (!has_stopped && evidence_.condition == Condition::kStopped) continue;
       remark(*stoppage.draft, std::min(stoppage.since, now_),

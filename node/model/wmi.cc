@@ -174,7 +174,7 @@ Instance link_instance(const Link& link, const Object& owner, const Object& targ
 }
 
 bool is_unknown_to_hyperv(const Object& object) {
-  return object.group != nullptr && !is_registered(object.state(), *object.group) &&
+  return object.group != nullptr && !is_registered(*object.group) &&
          object.type->wmi.space == kVirtualization;
 }
 

@@ -73,7 +73,6 @@ void ServiceControl::report() {
                        !service_.loop().is_halted(),
                        is_prepared_,
                        state.cluster_dword("RebootTime") * kMillisecond,
-                       state.cluster_dword("SeparateClusterService") != 0,
                        reported_.settings_as_of,
                        votes_in(state)};
   if (report == reported_) return;

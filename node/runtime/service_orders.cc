@@ -21,7 +21,7 @@ auto fields_in_file(ServiceOrders& orders) {
 
 auto fields_in_file(ServiceReport& report) {
   return std::tie(report.instance, report.is_running, report.is_prepared, report.reboot_time,
-                  report.is_service_separate, report.settings_as_of.first,
+                  report.settings_as_of.first,
                   report.settings_as_of.second, report.votes.nodes, report.votes.witness,
                   report.votes.needed, report.votes.has_heir);
 }

@@ -42,7 +42,6 @@ struct ServiceReport {
   bool is_prepared = false;
   // The supervisor has no cluster database, so the nodes tell it these settings.
   Duration reboot_time = 0;
-  bool is_service_separate = false;
   std::pair<std::uint64_t, std::uint64_t> settings_as_of = {};  // a recovery epoch and an event
   Votes votes = {};
 };

@@ -9,6 +9,7 @@
 #include "cluster/raft/log.h"
 #include "cluster/state/row_key.h"
 #include "storage/conversion/rows.h"
+#include "storage/conversion/settings.h"
 
 namespace failsim::conversion {
 namespace {
@@ -73,6 +74,7 @@ Result<StoreContent> converted(StoreContent store, std::span<const StoreContent>
   content.entries.clear();
   content.rows = state.rows();
   store.identity.format = kStoreFormat;
+  store.identity.bootstrap = converted_bootstrap(store.identity.bootstrap);
   return store;
 }
 

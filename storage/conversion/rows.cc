@@ -13,6 +13,7 @@
 #include "cluster/state/log_data.h"
 #include "storage/conversion/older.pb.h"
 #include "storage/conversion/older_reasons.h"
+#include "storage/conversion/settings.h"
 
 namespace failsim::conversion {
 namespace {
@@ -134,7 +135,8 @@ std::int64_t last_wall_time(const ClusterState& state) {
 }  // namespace
 
 ClusterState converted_state(const pb::Bootstrap& bootstrap, const std::vector<RowChange>& rows) {
-  ClusterState state = rows.empty() ? ClusterState::born(bootstrap) : ClusterState::from_rows(rows);
+  ClusterState state = rows.empty() ? ClusterState::born(converted_bootstrap(bootstrap))
+                                    : ClusterState::from_rows(converted_settings(rows));
   pb::Command command;
   command.set_wall_time_ns(last_wall_time(state));
   Change change(state, command, 0, {});
@@ -146,6 +148,7 @@ ClusterState converted_state(const pb::Bootstrap& bootstrap, const std::vector<R
 std::optional<pb::Command> converted_command(const std::string& bytes) {
   auto command = parsed_as<pb::Command>(bytes);
   if (command.body_case() == pb::Command::BODY_NOT_SET) return std::nullopt;
+  if (is_dropped_property(command.request().set_property().name())) return std::nullopt;
   command.DiscardUnknownFields();
   const auto older = parsed_as<pb::OlderCommand>(bytes);
   const std::string text = older.node_down().reason() + older.failover().reason() +

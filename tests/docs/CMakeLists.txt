@@ -2,7 +2,7 @@
 # code blocks and types its examples. The pages that the program generates show synopses, not examples;
 # other tests compare them with the program. The README files of source folders are not typed.
 set(generated commands dependencies errors events faults http invariants limits migration-outcomes missing objects
-  placement problems properties realistic vm-states)
+  placement problems properties vm-states)
 list(TRANSFORM generated REPLACE ".+" "docs/reference/\\0.md")
 file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/docs/*.md)
 list(REMOVE_ITEM pages ${generated})

@@ -131,17 +131,16 @@ TEST_P(Reboots, QuorumIsForcedWithoutARestartOfTheComputer) {
   EXPECT_EQ(computer(1).at("booted"), booted);
 }
 
-TEST_P(Reboots, ThePresetFollowsTheBackendThroughAnExport) {
-  up("--on " + GetParam() + " --realistic --set ClusterNewVms=1");
-  const bool is_virtual = GetParam() == "virtual";
-  EXPECT_EQ(setting("RebootTime"), is_virtual ? 180'000 : 10'000);
+TEST_P(Reboots, AProfileHasItsTimesOnBothBackends) {
+  up("--on " + GetParam() + " --realistic");
+  EXPECT_EQ(setting("RebootTime"), 180'000);
   const std::string file = base_ / "cluster.yaml";
   cli::replace_file(file, run_text("export").out);
   succeed("down --purge");
-  succeed("up --detach --import " + file + " --on " + (is_virtual ? "processes" : "virtual"));
-  EXPECT_EQ(setting("RebootTime"), is_virtual ? 10'000 : 180'000);
+  succeed("up --detach --import " + file + " --on " +
+          (GetParam() == "virtual" ? "processes" : "virtual"));
+  EXPECT_EQ(setting("RebootTime"), 180'000);
   EXPECT_EQ(setting("Profile"), "2025");
-  EXPECT_EQ(setting("ClusterNewVms"), 1);
 }
 
 INSTANTIATE_TEST_SUITE_P(On, Reboots, testing::Values("processes", "virtual"),

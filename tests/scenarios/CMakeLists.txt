@@ -12,7 +12,7 @@ set_tests_properties(scenario.all-are-ready PROPERTIES LABELS scenario)
 
 # Each scenario must also pass on real processes unless it is virtual-only. The quick run has these, and the deep run the rest.
 set(quick_scenarios migration cancel-in-setup owner-killed source-killed-in-move no-quorum-no-answer
-  frozen-guest-goes-on network-one-of-two-fails last-votes-refuse-to-stop owners-and-locks-as-typed
+  guest-ends-without-a-lease network-one-of-two-fails last-votes-refuse-to-stop owners-and-locks-as-typed
   orderly-down-restores-the-vms eviction-and-weights-take-effect last-node-logs-the-loss-of-quorum
   lost-volume-and-network-reach-a-vm cluster-group-follows-the-nodes settings-keep-vms-offline imported-cluster-is-patched)
 foreach(name ${quick_scenarios})

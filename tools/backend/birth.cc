@@ -22,9 +22,9 @@
 #include "cluster/hardware/stored_json.h"
 #include "cluster/property/clusprop.h"
 #include "cluster/property/property_table.h"
-#include "cluster/property/realistic.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/seeded.h"
+#include "storage/conversion/settings.h"
 #include "tools/backend/client/registry.h"
 #include "tools/backend/computer_records.h"
 #include "tools/backend/owned_files.h"
@@ -89,17 +89,6 @@ std::uint64_t random_id() {
   return id == 0 ? 1 : id;  // 0 means "none" everywhere
 }
 
-// The preset `--realistic` has a column for each backend, whichever one an export came from.
-pb::Bootstrap::Property for_backend(pb::Bootstrap::Property property, bool is_virtual) {
-  const auto encoded = [](Realism realism) {
-    return encode_value(Value::dword(static_cast<std::uint32_t>(realism))).take();
-  };
-  if (property.name() == "Realistic" && property.value() != encoded(Realism::kOff)) {
-    property.set_value(encoded(is_virtual ? Realism::kInVirtualTime : Realism::kOnProcesses));
-  }
-  return property;
-}
-
 pb::Bootstrap bootstrap_of(const ClusterDescription& description, const CreationOptions& options) {
   const std::optional<std::uint32_t> seed = options.seed;
   const std::vector<std::uint64_t>& sizes = options.memory_bytes_by_node;
@@ -117,7 +106,7 @@ pb::Bootstrap bootstrap_of(const ClusterDescription& description, const Creation
     node->set_memory_bytes(id <= sizes.size() ? sizes[id - 1] : description.node_memory_bytes);
   }
   for (const std::string& text : options.properties) {
-    *bootstrap.add_properties() = for_backend(parse_property(text), description.is_virtual);
+    *bootstrap.add_properties() = parse_property(text);
   }
   add_names(bootstrap, options.names);
   if (options.amend_bootstrap) options.amend_bootstrap(bootstrap);
@@ -324,7 +313,8 @@ pb::Bootstrap bootstrap_in(const ClusterDirectory& directory) {
   const std::string text = read_file(directory.bootstrap_file()).value_or("");
   google::protobuf::util::JsonParseOptions options;
   options.ignore_unknown_fields = true;  // A stored file may have fields that are now reserved.
-  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap, options).ok()) return bootstrap;
+  if (google::protobuf::util::JsonStringToMessage(text, &bootstrap, options).ok())
+    return conversion::converted_bootstrap(std::move(bootstrap));
   fail(Code::kInvalidData, directory.bootstrap_file().string() + " is missing or damaged.",
        "Restore it from a copy.");
 }

@@ -12,7 +12,6 @@ namespace failsim::cli {
 namespace {
 
 constexpr int kMostCommands = 8;
-constexpr Duration kLongestCommand = 120 * kSecond;
 constexpr Duration kLookForEnd = 10 * kMillisecond;
 
 std::string printed_into(const FileDescriptor& file) {

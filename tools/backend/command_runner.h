@@ -11,6 +11,9 @@
 
 namespace failsim::cli {
 
+// A command may wait for a reboot or a drain. Each has its own, shorter time limit.
+inline constexpr Duration kLongestCommand = 24 * kHour;
+
 class CommandRunner {
  public:
   using CallAfter = std::function<void(Duration, std::function<void()>)>;
@@ -18,7 +21,7 @@ class CommandRunner {
   CommandRunner(const ClusterDirectory& directory, CallAfter call_after)
       : directory_(directory.path()), call_after_(std::move(call_after)) {}
 
-  // Calls `done` exactly once. Eight commands can run at once, each for two minutes.
+  // Calls `done` exactly once. Eight commands can run at once, each for kLongestCommand.
   void run(const node::Words& words, node::CommandDone done);
 
  private:

@@ -351,8 +351,7 @@ NodeId Checker::look_at_vm(const Member& member, const std::string& name) {
   tell(history::VmRow{member.self(), FirstNames::of(vm),
                       FirstNames::of(row_in(state.tasks(), vm->job()), state),
                       static_cast<std::uint32_t>(state.migration_state(name))});
-  if (vm->waits_for_room() && state.cluster_dword("LocalFilesPinVms") != 0 &&
-      local_file(state, *vm)) {
+  if (vm->waits_for_room() && local_file(state, *vm)) {
     tell(history::PinnedByLocalFile{guest_name_of(*vm)});
   }
   return vm->owner();

@@ -31,6 +31,11 @@ std::string beginning_of(const std::string& path) {
   return bytes;
 }
 
+// Returns null unless the option names a profile. Its other readers refuse an unknown name.
+const Profile* profile_option(const Arguments& arguments) {
+  return arguments.given("--profile") ? find_profile(arguments.text("--profile")) : nullptr;
+}
+
 void show_imported(Context& context, const whatif::ClusterFile& file,
                    const ClusterDirectory& directory) {
   const ClusterDescription description = directory.description().value_or(ClusterDescription());
@@ -74,7 +79,7 @@ void refuse_column_option(const Arguments& arguments) {
 }
 
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
-                                      const Arguments& arguments, bool assumes_memory) {
+                                      const Arguments& arguments, bool is_realistic) {
   Result<std::uint64_t> node_memory = std::uint64_t{0};
   if (arguments.given("--node-memory")) {
     node_memory = whatif::parse_node_memory(arguments.text("--node-memory"));
@@ -87,8 +92,7 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   for (const std::string& path : paths) files.push_back({path, beginning_of(path)});
   whatif::ClusterInput input = whatif::read_cluster_input(
       files, node_memory.value(),
-      {arguments.flag("--realistic"), arguments.given("--profile"), arguments.given("--witness"),
-       assumes_memory, arguments.all("--column")});
+      {{profile_option(arguments), is_realistic}, arguments.given("--witness"), arguments.all("--column")});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");
@@ -101,8 +105,7 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   fail_usage(lines + (more == 0 ? "" : "\nAnd " + counted(more, "more problem") + "."), "");
 }
 
-whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments,
-                                   bool assumes_memory) {
+whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments) {
   for (const char* option : {"--nodes", "--sites", "--networks"}) {
     if (!arguments.given(option)) continue;
     fail_usage(std::string(option) + " cannot be combined with --import, because the file sets it.",
@@ -115,9 +118,13 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments,
         "Use --detach, which returns when the VMs are running.");
   }
   whatif::ClusterInput input =
-      cluster_in_files(arguments.all("--import"), arguments, assumes_memory);
+      cluster_in_files(arguments.all("--import"), arguments, arguments.flag("--realistic"));
   for (const std::string& one : whatif::name_warnings(*input.cluster))
     input.warnings.push_back(one);
+  if (const std::uint64_t bytes = input.cluster->assumed_reserve_bytes) {
+    input.warnings.push_back("Windows is assumed to use " + show_size(bytes) +
+                             " of each node's memory. The setting RootMemoryReserved changes that.");
+  }
   for (const std::string& warning : input.warnings) {
     context.output().message("Warning: " + as_one_line(warning));
   }

@@ -18,12 +18,11 @@ void refuse_column_option(const Arguments& arguments);
 // Reads the files, of which "-" is standard input, with --node-memory and --column. The result has
 // a cluster. Problems end in a Failure that has a line for each of them.
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
-                                      const Arguments& arguments, bool assumes_memory = false);
+                                      const Arguments& arguments, bool is_realistic);
 
 // Returns the cluster named by --import and prints its warnings. A usage error if other options
-// contradict it. With `assumes_memory`, CSV files need not give the sizes of the nodes.
-whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments,
-                                   bool assumes_memory = false);
+// contradict it.
+whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments);
 
 // Creates the cluster of the file in the background, and returns when everything runs.
 void import_cluster(const Context& context, const whatif::ClusterFile& file, LaunchOptions options,

@@ -150,7 +150,9 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
   if (options.birth.node_memory_bytes < (std::uint64_t{1} << 20)) {
     fail_usage("--node-memory: a node needs at least 1 MiB.", "Write it like --node-memory 4GiB.");
   }
-  if (arguments.flag("--realistic")) options.birth.properties.emplace_back("Realistic=1");
+  // A later property replaces an earlier one. The reader of an import applies this option itself.
+  if (arguments.flag("--realistic") && !arguments.given("--import"))
+    options.birth.properties.push_back("Profile=" + std::string(newest_profile().name));
   if (arguments.flag("--s2d")) options.birth.properties.emplace_back("S2DEnabled=1");
   if (arguments.given("--profile")) {
     const std::string profile = arguments.text("--profile");
@@ -200,8 +202,8 @@ LaunchOptions launch_options(const Context& context, const Arguments& arguments)
 
 Argument realistic_option() {
   return flag("--realistic",
-              "Turn off failsim's conveniences, such as instant reboots (see "
-              "docs/reference/realistic.md). Without a profile, the newest Windows Server is used");
+              "Use the profile of the newest Windows Server, unless an option or a file names "
+              "another (see docs/reference/realistic.md)");
 }
 
 Argument s2d_option() {

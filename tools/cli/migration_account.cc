@@ -76,11 +76,6 @@ std::string strike_text(const Client& client, const control::Strike& strike) {
          (has_percent ? " at " + std::to_string(strike.at.percent) + " %" : "");
 }
 
-void warn_of_move(Output& output, const json::value& row) {
-  const std::string warning = text_in(row.as_object(), "move_warning");
-  if (!warning.empty()) output.message("Warning: " + as_one_line(warning));
-}
-
 StruckMigration follow_struck_migration(Client& client, control::Cluster& cluster,
                                         control::AimedFault aimed, std::uint64_t job,
                                         Progress& progress) {

@@ -27,7 +27,4 @@ StruckMigration follow_struck_migration(Client& client, control::Cluster& cluste
 // Returns a phrase such as "node-2 killed at 50 %".
 std::string strike_text(const Client& client, const control::Strike& strike);
 
-// Prints the `move_warning` of a VM or a group, if it has one.
-void warn_of_move(Output& output, const json::value& row);
-
 }  // namespace failsim::cli

@@ -35,7 +35,7 @@ std::vector<Argument> sweep_run_arguments() {
   std::vector<Argument> arguments = {
       option("--script", "FILE",
              "Run this PowerShell file in a sandbox that emulates Windows, with a copy of its "
-             "folder. It defaults to --on virtual --realistic"),
+             "folder"),
       option("--run-on", "NODE", "Run the script on this node instead of a management computer"),
       option("--mocks", "FILE",
              "Load the functions of this PowerShell file into every PowerShell of the run, as "
@@ -45,11 +45,11 @@ std::vector<Argument> sweep_run_arguments() {
           "Answer the prompts that contain PROMPT, or the other prompts in order; may be repeated"),
       option("--on", "BACKEND",
              "`virtual` skips time while the program waits, and `processes` runs real processes "
-             "(default: virtual for --script, otherwise processes)")};
+             "(default: virtual)")};
   std::ranges::move(sweep_cluster_arguments(), std::back_inserter(arguments));
   arguments.insert(
       arguments.end(),
-      {flag("--no-realistic", "Keep failsim's conveniences, which --script turns off"),
+      {flag("--no-realistic", "Use the profile `fast` instead of the newest Windows Server's"),
        flag("--winrm", "Serve WinRM, and give the command an Ansible inventory"),
        sandbox_memory_option(),
        option("--setup", "COMMAND",
@@ -131,11 +131,12 @@ void read_program(const Arguments& arguments, const std::string& verb, sweep::Op
 
 // Every cluster has the same seed, so the IDs in requests are the same in every run.
 Arguments as_arguments_of_up(Arguments arguments) {
-  const bool has_script = arguments.given("--script");
-  if (has_script && !arguments.given("--on")) arguments.set("--on", {"virtual"});
+  if (!arguments.given("--on")) arguments.set("--on", {"virtual"});
   if (arguments.flag("--no-realistic") && arguments.flag("--realistic"))
     fail_usage("--no-realistic contradicts --realistic.", "Give one of them.");
-  if (has_script && !arguments.flag("--no-realistic")) arguments.set("--realistic", {});
+  if (!arguments.flag("--no-realistic")) arguments.set("--realistic", {});
+  if (arguments.flag("--no-realistic") && !arguments.given("--profile"))
+    arguments.set("--profile", {std::string(kFastProfile)});
   if (arguments.given("--winrm")) arguments.set("--winrm", {"0"});
   arguments.set("--seed", {"1"});
   return arguments;
@@ -162,10 +163,12 @@ std::string imported_text(const Arguments& arguments, const whatif::ClusterFile&
 void read_cluster(Context& context, Arguments arguments, sweep::Options& options) {
   std::optional<whatif::ClusterFile> file;
   if (arguments.given("--import")) {
-    file = file_to_import(context, arguments, /*assumes_memory=*/true);
+    file = file_to_import(context, arguments);
     options.imported = imported_text(arguments, *file);
-    if (arguments.flag("--no-realistic"))
-      std::erase_if(file->settings, [](const auto& one) { return one.first == "Realistic"; });
+    if (!file->described.vm_sizes) {
+      fail_usage("The file lacks the VM of a role, so a run could not tell whether the role fits.",
+                 "Add the VM to the file, and remove the file's warning about it.");
+    }
   } else {
     refuse_column_option(arguments);
   }

@@ -11,7 +11,7 @@
 namespace failsim::scenario {
 
 Result<Import> read_import(const std::vector<std::string>& paths, std::uint64_t node_memory_bytes,
-                           bool is_realistic) {
+                           const whatif::ProfileChoice& profile) {
   std::vector<whatif::InputFile> files;
   for (const std::string& path : paths) {
     std::error_code error;
@@ -25,7 +25,7 @@ Result<Import> read_import(const std::vector<std::string>& paths, std::uint64_t 
     }
     files.push_back({path, std::move(*bytes)});
   }
-  whatif::ClusterInput input = whatif::read_cluster_input(files, node_memory_bytes, {is_realistic});
+  whatif::ClusterInput input = whatif::read_cluster_input(files, node_memory_bytes, {profile});
   if (!input.cluster) return Error{Code::kInvalidParameter, input.problems.front(), ""};
   return Import{paths, std::make_shared<whatif::ClusterFile>(std::move(*input.cluster)),
                 std::move(input.warnings)};

@@ -160,7 +160,7 @@ void Linter::check_left_broken() {
   if (scenario_.left_broken.size() * 2 < scenario_.topology.nodes) return;
   const std::vector<const Action*> actions = actions_of(scenario_);
   const bool votes_change = imported_ || settings_.contains("DynamicQuorum") ||
-                            chooses_profile(settings_) || !scenario_.topology.witness.empty() ||
+                            settings_.contains("Profile") || !scenario_.topology.witness.empty() ||
                             std::any_of(actions.begin(), actions.end(), [](const Action* action) {
                               return action->verb == "quorum set" || action->has("--force-quorum");
                             });

@@ -164,6 +164,7 @@ class Reader {
   const std::string folder_;
   Scenario scenario_;
   Problems problems_;
+  bool is_realistic_ = false;
 };
 
 // ---- The cluster --------------------------------------------------------------------------------
@@ -291,11 +292,13 @@ void Reader::read_topology(Mapping& root) {
   }
   root.read<std::string>("profile", profile,
                          [&](const std::string& name) { topology.settings["Profile"] = name; });
-  root.read<bool>("realistic", flag,
-                  [&](bool is_on) { topology.settings["Realistic"] = is_on ? "1" : "0"; });
+  root.read<bool>("realistic", flag, [&](bool is_on) { is_realistic_ = is_on; });
   root.read<std::string>("witness", witness,
                          [&](const std::string& kind) { topology.witness = kind; });
   read_settings(root.take("settings"));
+  // An imported file may name a profile, so apply_import() decides for it.
+  if (is_realistic_ && !root.has("import") && !scenario_.imported.cluster)
+    topology.settings.try_emplace("Profile", newest_profile().name);
   const auto set_count = [&](const char* key, const char* property, std::uint32_t objects) {
     const std::string value = std::to_string(objects);
     if (topology.settings.try_emplace(property, value).first->second == value) return;
@@ -327,10 +330,11 @@ void Reader::read_import_key(Mapping& root) {
                          "Write it like import: cluster.yaml, or import: [vms.csv, hosts.csv].");
   }
   for (std::string& path : paths) path = (std::filesystem::path(folder_) / path).string();
+  const auto& settings = scenario_.topology.settings;
+  const auto profile = settings.find("Profile");
   Result<Import> read =
       read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0,
-                  scenario_.topology.settings.contains("Realistic") &&
-                      scenario_.topology.settings.at("Realistic") != "0");
+                  {profile == settings.end() ? nullptr : find_profile(profile->second), is_realistic_});
   if (!read) return problems_.add(node, read.error());
   scenario_.imported = read.take();
 }
@@ -347,6 +351,8 @@ void Reader::apply_import(Mapping& root) {
   for (const char* key : {"nodes", "sites", "networks"}) refuse(key);
   if (!root.has("import") || !file.uses_node_memory) refuse("node-memory");
   if (file.state.cluster().witness() != kNoNode) refuse("witness");
+  if (is_realistic_ && !file.state.is_set(ObjectKind::kCluster, "", "Profile"))
+    topology.settings.try_emplace("Profile", newest_profile().name);
   const cli::CreationOptions options = creation_options(scenario_);
   topology.nodes = options.nodes;
   topology.names = options.names;

@@ -249,8 +249,7 @@ void Recorder::add_settings() {
     if (spec == nullptr) continue;
     const std::string value = to_text(state_.property(ObjectKind::kCluster, "", spec->name));
     const auto usual = kSettings.find(name);
-    const bool has_profile = set.contains("Profile") || state_.realism() != Realism::kOff;
-    if (!has_profile && usual != kSettings.end() && usual->second == value) continue;
+    if (!set.contains("Profile") && usual != kSettings.end() && usual->second == value) continue;
     recorded_.scenario.topology.settings[name] = value;
   }
 }

@@ -17,14 +17,9 @@ std::string first_owner(const Vm& vm) {
 
 }  // namespace
 
-bool chooses_profile(const std::map<std::string, std::string>& settings) {
-  return settings.contains("Profile") ||
-         (settings.contains("Realistic") && settings.at("Realistic") != "0");
-}
-
 std::map<std::string, std::string> creation_properties(const Topology& topology) {
   std::map<std::string, std::string> properties = topology.settings;
-  if (!chooses_profile(properties)) properties.insert(kSettings.begin(), kSettings.end());
+  if (!properties.contains("Profile")) properties.insert(kSettings.begin(), kSettings.end());
   return properties;
 }
 

@@ -13,8 +13,6 @@ namespace failsim::scenario {
 // The longest time that a VM with properties may take to start, because they may slow its boot.
 inline constexpr Duration kSlowestStart = 600 * kSecond;
 
-// Returns true if the settings name a profile, or imply one.
-bool chooses_profile(const std::map<std::string, std::string>& settings);
 // Returns the cluster properties at creation: the settings and, without a profile, kSettings.
 std::map<std::string, std::string> creation_properties(const Topology& topology);
 

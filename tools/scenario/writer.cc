@@ -135,9 +135,6 @@ void Writer::topology() {
   if (!topology.leader.empty()) line("leader", scalar(topology.leader));
   std::map<std::string, std::string> settings = topology.settings;
   if (const auto profile = settings.extract("Profile")) line("profile", scalar(profile.mapped()));
-  if (const auto realism = settings.extract("Realistic")) {
-    line("realistic", realism.mapped() == "0" ? "false" : "true");
-  }
   const auto take_count = [&settings](const char* property) {
     const auto count = settings.extract(property);
     return count ? static_cast<std::uint32_t>(std::stoul(count.mapped())) : 1;

@@ -83,8 +83,6 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). Microsoft documents a maximum of 1024 MB, but real "
            "clusters use larger values.",
            Effect::kInForce),
-    in_force(number(kCluster, "ClusterNewVms", kRW, 0, 1, 1, "switch",
-                    "If 1, `New-VM` and `Import-VM` make their VM a clustered role.", kOwn)),
     in_force(number(
         kCluster, "CrossSiteDelay", kRW, 250, 4000, 1000, "ms",
         "The interval between heartbeats of nodes in different sites.",
@@ -103,11 +101,10 @@ constexpr PropertySpec kClusterRows[] = {
                "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
                "failsim uses the actual default of Windows Server."),
         "all nodes are in one subnet"),
-    in_force(script_switch(
-        kCluster, "CsvBalancer", false,
-        "If this property and `ValuesLikeWindows` are 1, a node that joins or resumes "
-        "becomes the coordinator of its share of the CSVs.",
-        kClusterPage)),
+    in_force(script_switch(kCluster, "CsvBalancer", true,
+                           "If 1, a node that joins or resumes becomes the coordinator of its "
+                           "share of the CSVs.",
+                           kClusterPage)),
     ignored_because(
         number(kCluster, "DatabaseReadWriteMode", kRW, 0, 2, 0, "code",
                "How the cluster database is accessed: 0 write to all nodes and read locally, 1 "
@@ -131,15 +128,6 @@ constexpr PropertySpec kClusterRows[] = {
            Effect::kInForce),
     number(kCluster, "DynamicQuorum", kRW, 0, 1, 0, "switch",
            "If 1, nodes that are Down lose their votes.", kClusterPage, Effect::kInForce),
-    in_force(number(kCluster, "EndVmsWithoutQuorum", kRW, 0, 1, 0, "switch",
-                    "If 1, a node ends its clustered VMs when it has been without quorum for "
-                    "the failure detection time and the isolation period. If 0, it freezes "
-                    "them.",
-                    kOwn)),
-    in_force(number(kCluster, "EvictionProtectsRoles", kRW, 0, 1, 1, "switch",
-                    "If 1, a node that owns a role cannot be evicted. If 0, its VMs are "
-                    "turned off and started on other nodes.",
-                    kOwn)),
     number(kCluster, "FixQuorum", kRO, 0, 1, 0, "switch",
            "The value is 1 from the moment that quorum is forced until a majority of the nodes has "
            "rejoined.",
@@ -160,21 +148,14 @@ constexpr PropertySpec kClusterRows[] = {
     ignored_because(number(kCluster, "HangRecoveryAction", kRW, 0, 6, 6, "code",
                            "What the watchdog does when the cluster service hangs.", kClusterPage),
                     "a hung node is treated as a failed node"),
-    in_force(number(kCluster, "HardwareNeedsHost", kRW, 0, 1, 0, "switch",
-                    "If 1, every change of a VM's hardware needs the acknowledgement of its "
-                    "host. If 0, only checkpoints and disks need it.",
-                    kOwn)),
     number(
         kCluster, "IgnorePersistentStateOnStartup", kRW, 0, 1, 0, "switch",
         "If 1, groups stay offline when the cluster forms, regardless of their `PersistentState`.",
         kClusterPage, Effect::kInForce),
-    in_force(number(kCluster, "LocalFilesPinVms", kRW, 0, 1, 0, "switch",
-                    "If 1, a clustered VM with a file on a local drive can neither move nor "
-                    "fail over. If 0, it does both with a warning.",
-                    kOwn)),
     number(kCluster, "LogElectionTimeout", kRW, 100, 60'000, 500, "ms",
            "The Raft election timeout. Before starting an election, a follower waits for a random "
-           "time between one and two election timeouts. A node reads this property when it starts.",
+           "time between one and two election timeouts. A node reads this property when it starts. "
+           "A lease lasts for at least six election timeouts.",
            kOwn, Effect::kInForce),
     service_tuning("LogResourceControls", 0, 1, 0, "switch",
                    "If 1, Windows logs the control codes that resources receive."),
@@ -191,11 +172,6 @@ constexpr PropertySpec kClusterRows[] = {
            Effect::kInForce),
     service_tuning("MessageBufferLength", 0, kMax, 50, "messages",
                    "How many unacknowledged updates of the cluster database Windows buffers."),
-    in_force(number(kCluster, "MigrateLikeWindows", kRW, 0, 1, 0, "switch",
-                    "If 1, a live migration needs a running VM, fails in Setup on an "
-                    "incompatible or full node, shows its group as Pending, and restarts "
-                    "the VM's uptime.",
-                    kOwn)),
     in_force(text(kCluster, "MigrationExcludeNetworks", Format::kMultiSz, kRW, kTextLength,
                   "The networks that live migration must not use.", kMigrationNetworksPage)),
     in_force(
@@ -240,14 +216,6 @@ constexpr PropertySpec kClusterRows[] = {
                   "If 1, Windows may use IPsec between the nodes.", kClusterPage),
     creation_only(number(kCluster, "NetworkCount", kRW, 1, kLastNetwork, 1, "networks",
                          "The number of networks that connect the nodes.", kOwn)),
-    in_force(number(kCluster, "PauseIsolatedVms", kRW, 0, 1, 0, "switch",
-                    "If 1, an isolated node pauses the clustered VMs that have a file on a "
-                    "Cluster Shared Volume.",
-                    kOwn)),
-    in_force(number(kCluster, "PauseVmsWithoutStorage", kRW, 0, 1, 0, "switch",
-                    "If 1, a node pauses its clustered VMs while storage does not answer "
-                    "it, and they are PausedCritical.",
-                    kOwn)),
     number(kCluster, "PlacementOptions", kRW, 0, kMax, 0, "bits",
            "Options for the placement of VMs.", kClusterPage),
     number(kCluster, "PlumbAllCrossSubnetRoutes", kRW, 0, 2, 0, "code",
@@ -276,10 +244,6 @@ constexpr PropertySpec kClusterRows[] = {
     ignored_because(number(kCluster, "QuorumArbitrationTimeMin", kRW, 1, 3600, 7, "s",
                            "The minimum time that witness arbitration takes.", kClusterPage),
                     "the witness votes in Raft elections instead"),
-    creation_only(number(kCluster, "Realistic", kRW, 0, 2, 0, "code",
-                         "If 1, the defaults are those of [`--realistic`](realistic.md). A cluster "
-                         "of real processes turns 1 into 2, which selects their shorter times.",
-                         kOwn)),
     in_force(number(kCluster, "RebootTime", kRW, 0, 86'400'000, 0, "ms",
                     "How long a computer takes from being off until its node is Up.", kOwn)),
     in_force(number(kCluster, "ReportDeadComputers", kRW, 0, 1, 1, "switch",
@@ -302,10 +266,6 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 1 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    in_force(number(kCluster, "RestartAlwaysWaits", kRW, 0, 1, 1, "switch",
-                    "If 1, `Restart-Computer` and `Start-ClusterNode` return only when the "
-                    "node is Up, and `Stop-Computer` when it is Down.",
-                    kOwn)),
     in_force(
         number_or_none(kCluster, "RootMemoryReserved", 64, kMax, "MB",
                        "The memory that each node reserves for the host. With the value "
@@ -324,11 +284,6 @@ constexpr PropertySpec kClusterRows[] = {
                     "How long the repair of a returning node's copies takes. Every five "
                     "minutes of absence, up to one day, add the same time again.",
                     kOwn)),
-    in_force(number(kCluster, "S2DStrictMaintenance", kRW, 0, 1, 0, "switch",
-                    "If 1, a drain is refused while a volume is degraded or being repaired. "
-                    "If 0, a repair ends at once when the maintenance of another node needs "
-                    "its copies.",
-                    kOwn)),
     number(kCluster, "SameSubnetDelay", kRW, 250, 2000, 1000, "ms",
            "The interval between heartbeats of nodes in the same subnet.", kClusterPage,
            Effect::kInForce),
@@ -338,29 +293,13 @@ constexpr PropertySpec kClusterRows[] = {
            "Cluster common properties (MsCS). The documentation gives 5 as the default, but "
            "failsim uses the actual default of Windows Server.",
            Effect::kInForce),
-    in_force(number(kCluster, "ScriptsOutliveComputer", kRW, 0, 1, 1, "switch",
-                    "If 1, a script that was sent to the gateway's own address keeps "
-                    "running when its computer goes off.",
-                    kOwn)),
     number(kCluster, "SecurityLevel", kRW, 0, 2, 1, "code",
            "The protection of cluster messages: 0 none, 1 signed, 2 encrypted.", kClusterPage),
     number(kCluster, "SecurityLevelForStorage", kRW, 0, 2, 0, "code",
            "The protection of storage traffic: 0 none, 1 signed, 2 encrypted.", kClusterPage),
-    in_force(number(kCluster, "SeparateClusterService", kRW, 0, 1, 0, "switch",
-                    "If 1, the cmdlets that stop and start the Cluster service leave the "
-                    "computer as it is. If 0, they turn the computer off and on.",
-                    kOwn)),
-    in_force(number(kCluster, "SeparateVmConfiguration", kRW, 0, 1, 0, "switch",
-                    "If 1, a VM's configuration resource can go offline, alone or with its "
-                    "group. Hyper-V then does not know the VM.",
-                    kOwn)),
     ignored_because(of_cmdlets(kCluster, "SharedVolumeOwner", kNameLength,
                                "The name of a coordinator node for the shared volumes."),
                     "each volume has its own OwnerNode"),
-    in_force(number(kCluster, "ShutdownProtectsQuorum", kRW, 0, 1, 1, "switch",
-                    "If 1, `Restart-Computer`, `Stop-Computer` and `Stop-Service` refuse to "
-                    "end the quorum.",
-                    kOwn)),
     number(kCluster, "ShutdownTimeoutInMinutes", kRW, 0, 1440, 20, "minutes",
            "The time limit for draining a node that is shutting down.", kClusterPage,
            Effect::kInForce),
@@ -373,29 +312,13 @@ constexpr PropertySpec kClusterRows[] = {
                 "The descriptions and locations of sites, each like `1.Location=TEXT`. "
                 "The text has `%3B` for a semicolon and `%25` for a percent sign.",
                 "Set-ClusterFaultDomain (FailoverClusters)"),
-    in_force(number(kCluster, "StartFindsMemory", kRW, 0, 1, 1, "switch",
-                    "If 1, starting a VM on a full node moves the VM or preempts others. If "
-                    "0, only bringing its group online does so.",
-                    kOwn)),
     number(kCluster, "UseClientAccessNetworksForSharedVolumes", kRW, 0, 2, 2, "code",
            "Whether CSV traffic may use client networks: 0 no, 1 yes, 2 if no other "
            "network is available.",
            "Get-Cluster (FailoverClusters)"),
-    creation_only(number(kCluster, "ValuesLikeWindows", kRW, 0, 1, 0, "switch",
-                         "If 1, the cluster has [the values of its profile's "
-                         "release](windows-differences.md#the-values-of-a-release).",
-                         kOwn)),
     of_cmdlets(kCluster, "VirtualHardDisks", kJsonLength,
                "The virtual hard disks that clients created, as JSON. To change one disk, use "
                "`failsim disk`."),
-    in_force(number(kCluster, "WindowsErrorRecords", kRW, 0, 1, 0, "switch",
-                    "If 1, the errors of the cluster and Hyper-V cmdlets have the IDs, "
-                    "categories and phrases of Windows. If 0, they name the cause.",
-                    kOwn)),
-    in_force(number(kCluster, "WindowsEventData", kRW, 0, 1, 0, "switch",
-                    "If 1, event log entries have their data in Windows' order, and the "
-                    "computer's full DNS name. If 0, they begin with the object's name.",
-                    kOwn)),
     number(kCluster, "WitnessDatabaseWriteTimeout", kRW, 1, 86'400, 300, "s",
            "The time limit for a write to the witness.", kClusterPage),
     number(kCluster, "WitnessDynamicWeight", kRO, 0, 1, 0, "votes", "The witness's current vote.",

@@ -32,9 +32,9 @@ constexpr PropertySpec kGroupRows[] = {
            "The period over which failovers are counted toward `FailoverThreshold`.", kGroupPage,
            Effect::kInForce),
     number(
-        kGroup, "FailoverThreshold", kRW, 0, kMax, kMax, "failovers",
+        kGroup, "FailoverThreshold", kRW, 0, kMax, kMax - 1, "failovers",
         "The maximum number of failovers within `FailoverPeriod`. The value 4294967295 means one "
-        "less than the number of nodes, or no limit in the profile `fast`. A "
+        "less than the number of nodes. A "
         "group that fails again after the maximum number of failovers stays in the state Failed.",
         kGroupPage, Effect::kInForce),
     number(kGroup, "GroupStartDelay", kRW, 0, 1'800'000, 0, "ms",

@@ -73,7 +73,7 @@ constexpr PropertySpec kResourceRows[] = {
            "The simulated result of the IsAlive check: 0 healthy, 1 failed, 2 no response.", kOwn,
            Effect::kInForce),
     number(kResource, "IsAlivePollInterval", kRW, 10, kMax, 60'000, "ms",
-           "The interval between IsAlive (thorough) health checks. With `ValuesLikeWindows`, the "
+           "The interval between IsAlive (thorough) health checks. The "
            "value 4294967295 selects the resource type's default of 60000 ms.",
            kResourcePage, Effect::kInForce),
     reported_number(

@@ -74,21 +74,13 @@ constexpr Property kClusterProperties[] = {
       .wmi = "ClusterFunctionalLevel",
       .cmdlet = "ClusterFunctionalLevel"},
      kUint32,
-     "The functional level of the Windows release with `ValuesLikeWindows`, and otherwise "
-     "failsim's.",
-     [](const Object& cluster) -> Value {
-       const ClusterState& state = cluster.state();
-       return state.has_windows_values() ? windows_release(state).functional_level
-                                         : kFunctionalLevel;
-     },
+     "The functional level of the Windows release.",
+     [](const Object& cluster) -> Value { return windows_release(cluster.state()).functional_level; },
      "ClusterFunctionalLevel"},
     {{.json = "upgrade_version", .wmi = "ClusterUpgradeVersion", .cmdlet = "ClusterUpgradeVersion"},
      kUint32,
-     "The upgrade version of the Windows release with `ValuesLikeWindows`, and otherwise 1.",
-     [](const Object& cluster) -> Value {
-       const ClusterState& state = cluster.state();
-       return state.has_windows_values() ? windows_release(state).upgrade_version : 1;
-     }},
+     "The upgrade version of the Windows release.",
+     [](const Object& cluster) -> Value { return windows_release(cluster.state()).upgrade_version; }},
     {{.wmi = "QuorumPath"}, kText, "The `SharePath` of a file share witness.", quorum_path},
     constant({.json = "access_point", .cmdlet = "AdministrativeAccessPoint"}, kText,
              "ActiveDirectoryAndDns"),

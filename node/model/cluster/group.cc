@@ -100,7 +100,7 @@ constexpr Property kGroupProperties[] = {
      [](const Object& group) -> Value { return group.group->is_core(); }},
     {{.json = "move_warning"},
      kText,
-     "Why Windows would not move the VM, or empty.",
+     "The local file that keeps the VM on its node, as a sentence, or empty.",
      [](const Object& one) -> Value { return local_file_warning(one.state(), *one.group); }},
     kClusterOfObject,
     constant({.json = "fault_domain", .cmdlet = "FaultDomain"}, kUint32, "0"),

@@ -94,7 +94,6 @@ Value own_node_version(const Object& node) {
 }
 
 Value windows_node_version(const Object& node) {
-  if (!node.state().has_windows_values()) return own_node_version(node);
   const WindowsRelease& release = windows_release(node.state());
   return (release.functional_level << 16) | release.upgrade_version;
 }
@@ -170,8 +169,8 @@ constexpr Property kNodeProperties[] = {
       .wmi = "NodeHighestVersion",
       .cmdlet = "NodeHighestVersion"},
      kUint32,
-     "With `ValuesLikeWindows`, the functional level of the Windows release in the upper 16 bits, "
-     "and its upgrade version in the lower 16. Otherwise, it is `highest_version`.",
+     "The functional level of the Windows release in the upper 16 bits, "
+     "and its upgrade version in the lower 16.",
      windows_node_version},
     kClusterOfObject,
     stored({.wmi = "NodeDrainTarget"}, kText, "NodeDrainTarget"),

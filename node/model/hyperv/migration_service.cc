@@ -57,9 +57,9 @@ Result<pb::Request> migration_request(const Call& call) {
   const std::string id = call.input.text("ComputerSystem.Name");
   for (const auto& [name, vm] : call.state().vms()) {
     if (!is_same_name(vm->vm_id(), id)) continue;
-    if (!is_registered(call.state(), *vm)) break;
+    if (!is_registered(*vm)) break;
     // Unlike the cluster's live migration, this service also moves a VM that is off.
-    const char* type = is_off(*vm) && migrates_like_windows(call.state()) ? "quick" : "live";
+    const char* type = is_off(*vm) ? "quick" : "live";
     const request::Typed typed{
         "migrate",
         {name},

@@ -52,9 +52,8 @@ TEST_F(FailureEvents, AFullTargetIsReportedOnceForEachAttempt) {
   fill_other_nodes();
   migrate("web", 3);
   migrate("web");
-  set("cluster", "MigrateLikeWindows", "1");
   migrate("web", 4);
-  EXPECT_EQ(values("outcome"), (Lines{"refused", "refused", "failed"}));
+  EXPECT_EQ(values("outcome"), (Lines{"failed", "refused", "failed"}));
   EXPECT_EQ(values("target"), (Lines{"node-3", "node-2", "node-4"}));
   EXPECT_EQ(values("check"), Lines(3, "memory"));
   EXPECT_EQ(values("code"), Lines(3, "1450"));

@@ -227,7 +227,6 @@ std::map<std::string_view, RuleCase> filter_cases() {
            host_case("ConfigurationVersion", "9", "ConfigurationVersionMaximum", "9", "8")},
           {"storage", host_case("VmStoreRootPath", "/a/vm", "StoragePaths", "/a", "/b")},
           {"local files", {[](Cell& cell, NodeId) {
-             cell.set("cluster", "LocalFilesPinVms", "1");
              pb::Hardware hardware;
              hardware.set_vm(kSubject);
              *hardware.mutable_settings() = default_settings();

@@ -30,7 +30,7 @@ class WindowsLog : public testing::Test, public PlannedCluster {
     for (const WindowsLogEntry& entry : windows_log(state, node, local)) {
       if (entry.event->id != id) continue;
       std::string& text = found.emplace_back();
-      for (const std::string& value : entry.properties) text += (text.empty() ? "" : "|") + value;
+      for (const std::string& value : entry.data) text += (text.empty() ? "" : "|") + value;
     }
     return found;
   }
@@ -112,15 +112,12 @@ TEST_F(WindowsLog, EachRowCanFillItsMessageAndItsData) {
   }
 }
 
-TEST_F(WindowsLog, OnlyThePropertyChangesReleasedData) {
+TEST_F(WindowsLog, TheDataHasTheOrderOfWindows) {
   create("web", 1, 64);
   migrate("web", 2);
   settle();
   const std::string guid = state.vm("web")->vm_id();
   EXPECT_EQ(data_of(2, 1641), Texts{"web|node-1|node-2"});
-  EXPECT_EQ(data_of(1, 21300), Texts{"web|" + guid});
-  EXPECT_EQ(data_of(1, 20415), Texts{"web|" + guid + "|0.000"});
-  set("cluster", "WindowsEventData", "1");
   EXPECT_EQ(data_of(1, 21300), Texts{guid + "|Virtual Machine web"});
   EXPECT_EQ(data_of(1, 20415), Texts{"web|" + guid + "|0.0"});
 }
@@ -141,7 +138,6 @@ TEST_F(WindowsLog, EachFailedMigrationLeavesItsCause) {
 }
 
 TEST_F(WindowsLog, AFailedDrainNamesEachRoleThatStays) {
-  set("cluster", "WindowsEventData", "1");
   for (const char* name : {"db", "mail", "web"}) create(name, 1, 64);
   set("group/db", "PossibleOwners", "node-1");
   set("group/web", "PossibleOwners", "node-1");

@@ -123,9 +123,8 @@ TEST_F(StorageSpaces, CopiesCountOnlyOnceTheyAreRepaired) {
   EXPECT_EQ(shown("volume", "Volume1", "missing_copies"), "node-1 is not repaired yet");
 }
 
-TEST_F(StorageSpaces, StrictMaintenanceRefusesADrainUntilTheRepairHasEnded) {
+TEST_F(StorageSpaces, ADrainIsRefusedUntilTheRepairHasEnded) {
   form(4);
-  set(ObjectKind::kCluster, "", "S2DStrictMaintenance", "1");
   set(ObjectKind::kNode, "node-1", "StorageMaintenanceMode", "1");
   run("node pause node-1 --drain");
   set(ObjectKind::kNode, "node-1", "StorageMaintenanceMode", "0");
@@ -173,7 +172,6 @@ TEST_F(StorageSpaces, TheVolumeRecoversFromAnyHistory) {
   for (unsigned seed = 0; seed < 150; ++seed) {
     std::mt19937 random(seed);
     form(2 + (seed % 5));
-    set(ObjectKind::kCluster, "", "S2DStrictMaintenance", std::to_string(seed % 2));
     for (int i = 0; i < 30; ++i) act_at_random(random);
     for (const auto& [id, node] : SharedMap(state.nodes())) {
       join(id);

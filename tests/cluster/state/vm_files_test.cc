@@ -119,18 +119,7 @@ TEST_F(VmFiles, TheConfigurationFollowsARenameAndAStorageMigration) {
   EXPECT_EQ(vms_on_volume(state, "old"), List());
 }
 
-TEST_F(VmFiles, AMoveAwayFromALocalFileLeavesAWarning) {
-  ASSERT_EQ(attach(R"(c:\iso\setup.iso)"), Code::kOk);
-  kill(1);
-  carry_out();
-  EXPECT_NE(web().owner(), 1U);
-  EXPECT_EQ(std::ranges::count(state.events(), "local-file",
-                               [](const auto& row) { return row.second->kind(); }),
-            1);
-}
-
 TEST_F(VmFiles, APinnedVmFailsOverOnceItsLocalDiskIsDetached) {
-  set("cluster", "LocalFilesPinVms", "1");
   ASSERT_EQ(attach(R"(D:\data.vhdx)"), Code::kOk);
   kill(1);
   EXPECT_EQ(detach(1), Code::kNodeNotAvailable);

@@ -1,6 +1,7 @@
 failsim: 2
 virtual-only: true
 profile: 2022
+settings: {DefaultBootTime: 0, RebootTime: 0}
 vms:
   web: {memory: 16MiB, modelled: true, owner: node-3}
 steps:

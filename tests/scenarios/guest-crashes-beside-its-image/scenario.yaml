@@ -27,7 +27,7 @@ steps:
     fault: link-cut node-1,node-3,node-4,node-5->node-2 for=2s
   - at: 17s
     fault: link-cut node-1,node-2,node-4<->node-3,node-5 for=4808ms
-  - at: 21s
+  - at: 17s
     fault: guest-crash vm-1 for=5ms
   - at: 22600ms
     do: migrate vm-3 --to node-2

@@ -12,7 +12,8 @@ steps:
   - do: guest grow web --to 200MiB
   - expect: task(last).result == OutOfMemoryError
   - do: migrate web --to node-2
-    refused: ERROR_NO_SYSTEM_RESOURCES
+  - expect: migration(web).result == OutOfMemoryError
+    within: 5s
   - do: migrate web --to node-3
   - expect: migration(web).result == Success and node(node-3).memory == 94371840
     within: 10s

@@ -7,7 +7,7 @@ steps:
   - fault: isolate node-1 for=15s
     label: cut off
   - expect: not vm(web).executing and vm(web).owner == node-1
-    within: 2s
+    within: 4s
   - expect: vm(web).executes_on in [node-2, node-3]
     within: 5s
   - expect: node(node-1).state == Up

@@ -12,5 +12,5 @@ steps:
     for: 18s
   - expect: group(db).owner != node-1 and group(db).state == Online
     within: 6s
-  - expect: node(node-1).state == Isolated and vm(web).owner == node-1 and vm(web).executing
+  - expect: node(node-1).state == Isolated and vm(web).owner == node-1 and not vm(web).executing
     within: 1s

@@ -1,6 +1,7 @@
 failsim: 2
 virtual-only: true
 profile: 2022
+settings: {DefaultBootTime: 0, RebootTime: 0, ReportDeadComputers: 1}
 nodes: 5
 leader: node-1
 vms:

@@ -12,8 +12,6 @@ steps:
     refused: ERROR_CLUSTER_NODE_EXISTS
   - expect: property(node/node-2/DynamicWeight).value == 1
     within: 15s
-  - do: node evict node-1
-    refused: ERROR_DIR_NOT_EMPTY
   - do: node pause node-1 --drain
   - expect: task(last).result == Success
     within: 15s

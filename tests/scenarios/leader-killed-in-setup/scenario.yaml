@@ -5,7 +5,7 @@ prepare-rate: 16MiB/s  # Setup lasts a second in virtual time
 vms:
   web: {memory: 16MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
-  - fault: link-delay node-2->all min=500ms class=control for=3s  # until the target says it is ready
+  - fault: link-delay node-2->all min=500ms class=control for=1s  # until the target says it is ready
   - do: migrate web --to node-2
   - when: migration(web).state == Setup
     fault: kill leader for=10s

@@ -6,20 +6,24 @@ vms:
   db: {memory: 224MiB, owner: node-3, fill: zero, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
   - do: migrate web --to node-3
-    refused: ERROR_NO_SYSTEM_RESOURCES
+  - expect: migration(web).result == OutOfMemoryError
+    within: 5s
   - do: property set vm/web ProcessorProfile 3
   - do: property set node/node-2 ProcessorProfile 2
   - do: migrate web --to node-2
-    refused: ERROR_INVALID_STATE
+  - expect: migration(web).result == UnexpectedError
+    within: 5s
   - do: property set node/node-2 ProcessorProfile 3
   - do: property set vm/web VirtualSwitch lan
   - do: migrate web --to node-2
-    refused: ERROR_INVALID_STATE
+  - expect: migration(web).result == UnexpectedError
+    within: 5s
   - do: property set node/node-2 VirtualSwitches wan;lan
   - do: property set vm/web ConfigurationVersion 12
   - do: property set node/node-2 ConfigurationVersionMaximum 11
   - do: migrate web --to node-2
-    refused: ERROR_INVALID_STATE
+  - expect: migration(web).result == UnexpectedError
+    within: 5s
   - do: property set node/node-2 ConfigurationVersionMaximum 12
   - do: property set vm/web VmStoreRootPath /vms/web
   - do: migrate web --to node-2

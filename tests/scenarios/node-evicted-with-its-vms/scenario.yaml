@@ -1,7 +1,6 @@
 failsim: 2
 seed: 1
 nodes: 4
-settings: {EvictionProtectsRoles: 0}
 vms:
   web: {owner: node-2, memory: 32MiB}
   pinned: {owner: node-3, memory: 32MiB}

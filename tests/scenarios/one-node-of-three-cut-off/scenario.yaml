@@ -6,7 +6,7 @@ vms:
 steps:
   - fault: isolate node-3 for=15s
   - expect: not vm(db).executing and vm(db).owner == node-3
-    within: 2s
+    within: 4s
   - expect: vm(db).executes_on in [node-1, node-2] and vm(db).boot == 2
     within: 5s
   - expect: node(node-3).state == Up

@@ -1,7 +1,7 @@
 failsim: 2
 seed: 37
 nodes: 3
-settings: {DynamicQuorum: 0, Profile: 2019, SameSubnetDelay: 250, SameSubnetThreshold: 3}
+settings: {DefaultBootTime: 0, RebootTime: 0, ReportDeadComputers: 1, DynamicQuorum: 0, Profile: 2019, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 vms:
   vm-1: {memory: 512KiB, dirty-rate: 64KiB/s, working-set: 512KiB}
 recovery: 0s

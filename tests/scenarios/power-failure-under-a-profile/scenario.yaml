@@ -1,6 +1,6 @@
 failsim: 2
 profile: 2016
-settings: {ResiliencyDefaultPeriod: 20}
+settings: {DefaultBootTime: 0, RebootTime: 0, ResiliencyDefaultPeriod: 20}
 vms:
   web: {memory: 16MiB, modelled: true, owner: node-2}
 steps:

@@ -1,6 +1,5 @@
 failsim: 2
 nodes: 3
-settings: {MigrateLikeWindows: 1}
 vms:
   web: {memory: 16MiB, owner: node-1, ProcessorProfile: 4}
 steps:

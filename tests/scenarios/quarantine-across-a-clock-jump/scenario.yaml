@@ -1,7 +1,7 @@
 failsim: 2
 seed: 119366387692087
 nodes: 1
-settings: {Profile: 2019, QuarantineDuration: 10, SameSubnetDelay: 250, SameSubnetThreshold: 3}
+settings: {DefaultBootTime: 0, RebootTime: 0, ReportDeadComputers: 1, Profile: 2019, QuarantineDuration: 10, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 recovery: 0s
 virtual-only: true
 steps:

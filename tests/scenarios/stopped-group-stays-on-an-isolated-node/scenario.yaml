@@ -2,7 +2,7 @@ failsim: 2
 seed: 188057879085020
 nodes: 3
 node-memory: 1544MiB
-settings: {MaximumParallelMigrations: 3, SameSubnetDelay: 250, SameSubnetThreshold: 3}
+settings: {LogElectionTimeout: 125, MaximumParallelMigrations: 3, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 network: {delay: 200us..27ms, loss: 0.9%, duplicate: 1.7%, rate: 552MiB/s}
 guest-quantum: 20ms
 compact-every: 200

@@ -1,6 +1,5 @@
 failsim: 2
 nodes: 3
-settings: {SeparateVmConfiguration: 1}
 vms:
   web: {memory: 16MiB, owner: node-1}
 steps:

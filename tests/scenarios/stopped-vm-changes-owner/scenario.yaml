@@ -7,6 +7,8 @@ steps:
   - expect: vm(web).state == Saved
     within: 10s
   - do: migrate web --to node-2
+    refused: ERROR_INVALID_STATE
+  - do: migrate web --to node-2 --type quick
   - expect: vm(web).owner == node-2 and vm(web).state == Saved
     within: 10s
   - do: vm start web
@@ -15,6 +17,6 @@ steps:
   - do: vm turn-off web
   - expect: vm(web).state == TurnedOff
     within: 10s
-  - do: migrate web --to node-3
+  - do: group move web --to node-3
   - expect: vm(web).owner == node-3 and vm(web).state == TurnedOff
     within: 10s

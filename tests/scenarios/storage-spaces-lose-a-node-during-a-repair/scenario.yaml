@@ -1,7 +1,7 @@
 failsim: 2
 nodes: 3
 leader: node-2
-settings: {S2DEnabled: 1, S2DStrictMaintenance: 1, S2DRepairTime: 600}
+settings: {S2DEnabled: 1, S2DRepairTime: 600}
 vms:
   web: {memory: 16MiB, owner: node-1}
 steps:

@@ -6,7 +6,8 @@ vms:
   big: {memory: 96MiB, owner: node-2, dirty-rate: 1MiB/s, working-set: 4MiB}
 steps:
   - do: migrate web --to node-2
-    refused: ERROR_NO_SYSTEM_RESOURCES
+  - expect: migration(web).result == OutOfMemoryError
+    within: 5s
   - do: vm turn-off big
   - expect: vm(big).state == TurnedOff
     within: 2s

@@ -9,5 +9,5 @@ steps:
   - hold: not vm(web).executing
     for: 5s
   - do: node start node-2
-  - expect: vm(web).executes_on == node-1 and vm(web).boot == 1
+  - expect: vm(web).executes_on == node-1 and vm(web).boot == 2
     within: 10s

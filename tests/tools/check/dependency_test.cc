@@ -117,7 +117,6 @@ TEST_F(IgnoredLoss, AVolumeMustNoticeItsLostCopies) {
 }
 
 TEST_F(IgnoredLoss, ALocalDiskDoesNotFollowItsVm) {
-  enable("LocalFilesPinVms");
   attach(R"(D:\a.vhdx)");
   EXPECT_EQ(reports_within(), "");
   vm_.set_owner(2);

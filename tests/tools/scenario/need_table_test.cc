@@ -168,7 +168,7 @@ Cases volume_cases() {
 }
 
 Cases local_file_cases() {
-  const Steps pinned = set("cluster LocalFilesPinVms 1") + second_vm() + disk_in("D:", "app") +
+  const Steps pinned = second_vm() + disk_in("D:", "app") +
                        run("vm start app") + soon("vm(app).state == Running") +
                        refused("migrate app --to node-3");
   return {{pinned, of_node("node-1"),

@@ -113,7 +113,7 @@ std::vector<Pause> pauses_of(pb::Outage::Cause cause) {
               {data_disk, run("volume offline data"), run("volume online data")},
               by_property("volume/Volume1 MaintenanceMode", "1", "0"),
               by_property("volume/Volume1 UnreachableFrom", "'node-1;node-2;node-3'", "''"),
-              by_fault("isolate node-1", resilient + set("cluster PauseIsolatedVms 1")),
+              by_fault("isolate node-1", resilient),
               by_fault("link-cut node-1<->volume"),
               by_fault("volume-stall"),
               by_fault("volume-fail")};

@@ -201,8 +201,7 @@ const std::vector<Row>& rows() {
        "- do: volume add fast\n- do: volume move fast --to node-1\n- pause: 2s\n"
        "- do: node pause node-2\n- do: node resume node-2\n- pause: 2s\n",
        "property(volume/Volume1/OwnerNode).value == node-1",
-       "property(volume/Volume1/OwnerNode).value == node-2",
-       std::string("settings: {ValuesLikeWindows: 1}\n") + kVms},
+       "property(volume/Volume1/OwnerNode).value == node-2", kVms},
       {"volume/Volume1", "MaintenanceMode", "0", "1", "- pause: 3s\n", "vm(web).executing",
        "not vm(web).executing"},
       {"volume/Volume1", "PauseTime", "0", "9000", "- do: volume move Volume1\n- pause: 3s\n",
@@ -227,11 +226,6 @@ const std::vector<Row>& rows() {
                  "- do: node pause node-3 --drain\n- do: node resume node-3\n- pause: 2s\n- do: "
                  "node kill node-2\n- pause: 3s\n"),
        "vm(web).executing", "not vm(web).executing"},
-      {"cluster", "S2DStrictMaintenance", "0", "1",
-       first("cluster", "S2DEnabled 1",
-             "- do: node pause node-2 --drain\n- do: node pause node-1 --drain\n  answer: any\n- "
-             "pause: 3s\n"),
-       kApart, kTogether},
       {"volume/Volume1", "Size", "0", "20480", kSave, kIsSaved, kRuns},
       {"volume/Volume1", "Speed", "2", "1", kSave, kIsSaved, "vm(web).state == Saving"},
       {"volume/Volume1", "UnreachableFrom", "node-1", "node-1;node-2;node-3", "- pause: 3s\n",
@@ -328,16 +322,6 @@ const std::vector<Row>& rows() {
       {"node/node-2", "ConfigurationVersionMinimum", "5", "10", kMigrate, kAccepted, kRefused},
       {"node/node-2", "EnableVirtualSystemMigration", "1", "0", kMigrate, kAccepted, kRefused},
       {"cluster", "MigrationLinkSpeed", "12500000000", "65536", kMigrate, kAccepted, kRefused},
-      {"cluster", "MigrateLikeWindows", "0", "1",
-       "- do: migrate web --to node-2 --bandwidth 2MiB/s\n- pause: 1s\n",
-       "group(web).state == Online", "group(web).state == Pending"},
-      {"cluster", "SeparateVmConfiguration", "0", "1",
-       "- do: group offline web\n- pause: 3s\n- do: vm start web\n  answer: any\n- pause: 3s\n",
-       kRuns, "vm(web).state == Saved"},
-      {"cluster", "StartFindsMemory", "1", "0",
-       "- do: vm turn-off web\n- pause: 1s\n- do: migrate db --to node-1\n- pause: 5s\n"
-       "- do: vm start web\n  answer: any\n- pause: 3s\n",
-       kRuns, kIsOff, kFull},
       {"cluster", "MigrationSetupTime", "2900", "40000", kMigrate, kAccepted,
        "migration(web).state == Setup"},
       {"cluster", "MigrationSetupTimeout", "2000", "500", kMigrate, kAccepted, kRefused,
@@ -416,34 +400,16 @@ const std::vector<Row>& rows() {
        "node(node-1).state == Up", "node(node-1).state == Down"},
       {"cluster", "ResiliencyDefaultPeriod", "0", "60",
        "- pause: 3s\n- fault: isolate node-1 for=60s\n- pause: 15s\n", "vm(web).owner != node-1",
-       "vm(web).owner == node-1 and vm(web).executing"},
-      {"cluster", "PauseIsolatedVms", "0", "1",
-       "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
-       "- fault: isolate node-1 for=60s\n- pause: 15s\n",
-       "vm(web).executing", "vm(web).owner == node-1 and not vm(web).executing"},
+       "vm(web).owner == node-1"},
       {"cluster", "DefaultBootTime", "0", "20000", "- do: node kill node-1\n- pause: 5s\n", kRuns,
        "vm(web).state == TurningOn"},
       {"cluster", "GuestWaitThreshold", "2000", "10000",
-       "- do: property set cluster PauseVmsWithoutStorage 1\n"
        "- fault: volume-stall for=20s\n- pause: 5s\n",
        "not vm(web).executing", "vm(web).executing", kVms},
-      {"cluster", "PauseVmsWithoutStorage", "0", "1",
-       "- fault: volume-stall for=20s\n- pause: 5s\n", "vm(web).executing", "not vm(web).executing",
-       kVms},
-      {"cluster", "HardwareNeedsHost", "0", "1",
-       "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
-       "- fault: freeze node-1 for=20s\n- do: adapter add web\n  answer: any\n- pause: 7s\n",
-       "answer.code == ERROR_SUCCESS", "answer.code != ERROR_SUCCESS", kVms},
-      {"cluster", "EvictionProtectsRoles", "1", "0",
-       "- do: node evict node-1\n  answer: any\n- pause: 5s\n", "vm(web).owner == node-1",
-       "vm(web).owner != node-1 and vm(web).boot == 2 and not node(node-1).exists", kVms},
       {"cluster", "ReportDeadComputers", "1", "0",
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: kill node-1 for=60s\n- pause: 5s\n",
        "vm(web).owner != node-1", "vm(web).owner == node-1"},
-      {"cluster", "EndVmsWithoutQuorum", "0", "1",
-       "- fault: isolate node-1 for=15s\n- fault: isolate node-2 for=15s\n- pause: 25s\n",
-       "vm(web).executing and vm(web).boot == 1", "vm(web).executing and vm(web).boot > 1"},
       {"cluster", "ResiliencyLevel", "1", "2",
        "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
        "- fault: isolate node-1 for=60s\n- pause: 15s\n",
@@ -472,9 +438,6 @@ const std::vector<Row>& rows() {
        first("network/network-1", "Metric 90000", kOverSlowNetwork), kAccepted, kRefused,
        kTwoNetworks},
       {"network/network-1", "Role", "0", "3", kOverSlowNetwork, kAccepted, kRefused, kTwoNetworks},
-      {"cluster", "LocalFilesPinVms", "0", "1",
-       "- do: drive add web --path D:/data.vhdx\n- fault: kill node-1\n- pause: 5s\n",
-       "vm(web).state == Running and vm(web).owner != node-1", "vm(web).state == TurnedOff"},
       {"switch/node-1/lan", "NetAdapters", "network-1", "network-1;network-2", kSwitchLosesNetwork,
        "vm(web).owner != node-1", "vm(web).owner == node-1", kTwoNetworks},
       {"switch/node-1/lan", "SwitchType", "2", "1", kSwitchLosesNetwork, "vm(web).owner != node-1",
@@ -504,13 +467,6 @@ const std::set<std::string_view> kElsewhere = {
     "Description",              // is shown, and nothing follows from it
     "EnableCompression",        // tests/cluster/state/migration_check_test.cc
     "Formed",                   // tests/powershell/Configuration.Tests.ps1
-    "ClusterNewVms",            // tests/powershell/Realistic.Tests.ps1
-    "RestartAlwaysWaits",       // the same
-    "SeparateClusterService",   // the same
-    "ShutdownProtectsQuorum",   // the same
-    "WindowsErrorRecords",      // tests/powershell/observed/errors.ps1
-    "WindowsEventData",         // tests/cluster/planner/windows_log_test.cc
-    "ScriptsOutliveComputer",   // tests/clients/test_realistic.py
     "RebootTime",               // tests/e2e/reboot_test.cc
     "ShutdownTimeoutInMinutes"  // tests/e2e/maintenance_test.cc
 };

@@ -61,7 +61,6 @@ constexpr std::array kSometimes = {
     // dependencies
     Sometimes{"dependencies", "event vm-disconnected", "a VM lost its switch or its network"},
     Sometimes{"dependencies", "event vm-reconnected", "a VM got its network back"},
-    Sometimes{"dependencies", "event local-file", "a VM with a local disk changed its owner"},
     Sometimes{"dependencies", "event volume-degraded", "a volume lost a copy"},
     Sometimes{"dependencies", "event volume-repaired", "a volume was repaired"},
     // nodes and the log

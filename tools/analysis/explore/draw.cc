@@ -238,10 +238,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   }
   // Most faults of storage are shorter than the default threshold.
   Dice of_waits = dice.split();
-  if (of_waits.chance(40)) {
-    drawn.topology.settings["GuestWaitThreshold"] = "500";
-    if (of_waits.chance(40)) drawn.topology.settings["PauseVmsWithoutStorage"] = "1";
-  }
+  if (of_waits.chance(40)) drawn.topology.settings["GuestWaitThreshold"] = "500";
   // What stays broken needs time: the lost are waited for before the work they had is ended.
   // So does a node that is emptied at the last moment: a large VM may take all its rounds.
   drawn.recovery = changes_members(seed)       ? 200 * kSecond

@@ -17,7 +17,7 @@ class DependencySteps {
  public:
   DependencySteps(const Plan& plan, Dice& dice) : plan_(plan), dice_(dice) {}
 
-  void realistic_settings();
+  void lost_owner();
   void volumes();
   void local_files();
   void networks(scenario::Topology& topology);
@@ -87,14 +87,7 @@ void DependencySteps::lose_node(const std::string& node) {
   lose_by_fault(dice_.pick<std::string>({"kill ", "power-off ", "isolate ", "freeze "}) + node);
 }
 
-void DependencySteps::realistic_settings() {
-  for (const std::string name :
-       {"PauseIsolatedVms", "EndVmsWithoutQuorum", "MigrateLikeWindows", "SeparateVmConfiguration",
-        "StartFindsMemory", "S2DStrictMaintenance"}) {
-    const std::string setting = "property set cluster " + name + " ";
-    prepare(setting + number(0, 1));
-    if (dice_.chance(15)) sometime(setting + number(0, 1));
-  }
+void DependencySteps::lost_owner() {
   if (dice_.chance(50)) prepare("property set cluster ResiliencyDefaultPeriod " + number(1, 6));
   lose_node("owner(" + some_vm() + ")");
   const std::string vm = some_vm();
@@ -153,8 +146,6 @@ void DependencySteps::volumes() {
 }
 
 void DependencySteps::local_files() {
-  if (dice_.chance(75)) prepare("property set cluster LocalFilesPinVms 1");
-  if (dice_.chance(20)) sometime("property set cluster LocalFilesPinVms " + number(0, 1));
   const std::string vm = some_vm();
   attach_disk(vm, "D:\\VMs");
   lose_node("owner(" + vm + ")");
@@ -261,7 +252,7 @@ std::vector<Timed> draw_dependencies(const Plan& plan, bool may_change_votes,
   if (dice.chance(25)) steps.local_files();
   if (plan.vms > 1 && dice.chance(25)) steps.group_sets();
   if (may_change_votes && dice.chance(50)) steps.witness();
-  if (dice.chance(50)) steps.realistic_settings();
+  if (dice.chance(50)) steps.lost_owner();
   return steps.take();
 }
 

@@ -16,7 +16,8 @@ std::string reboot_fault(const std::string& node, Dice& dice) {
 }  // namespace
 
 std::vector<Timed> draw_reboots(const Plan& plan, scenario::Topology& topology, Dice& dice) {
-  if (topology.settings.contains("Profile")) topology.settings["Realistic"] = "1";
+  topology.settings.erase("DefaultBootTime");
+  topology.settings.erase("ReportDeadComputers");
   topology.settings["RebootTime"] = std::to_string(dice.pick<int>({0, 200, 1500, 4000}));
   std::vector<Timed> steps;
   for (Time at = dice.time(0, 4 * kSecond); at < plan.safety;

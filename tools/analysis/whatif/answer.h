@@ -28,9 +28,9 @@ struct Requirement {
   std::vector<Case> failed;
   bool fails_now = false;  // Otherwise, the cases fail only after VM load balancing.
   std::size_t already_down = 0;
-  bool is_undecided = false;  // An active fault may break it in a way that no case shows.
+  std::string_view doubt = {};  // It names what may break the requirement, although no case does.
 
-  bool is_met() const { return failed.empty() && !is_undecided; }
+  bool is_met() const { return failed.empty() && doubt.empty(); }
   void check(const Outcome& outcome) {
     if (!outcome.stays_survived()) failed.push_back(outcome.of);
     fails_now = fails_now || !outcome.is_survived();

@@ -65,21 +65,25 @@ Assumption assumed_dirty_rate(const ClusterState& state) {
 
 Assumption assumed_boot_time(const ClusterState& state) {
   std::uint64_t longest = 0;
-  for (const std::string& vm : state.objects_with(ObjectKind::kVm, "BootTime")) {
-    longest = std::max(longest, state.property(ObjectKind::kVm, vm, "BootTime").number());
-  }
+  for (const auto& [name, vm] : state.vms())
+    longest = std::max(longest, state.property(ObjectKind::kVm, name, "BootTime").number());
   return {"longest_boot_ms", longest,
           longest == 0 ? "Guests boot in no time, because no VM has a BootTime."
-                       : "Guests boot in their BootTime of up to " + show_duration_ms(longest) +
-                             ", or in no time if they have none."};
+                       : "Guests boot in up to " + show_duration_ms(longest) +
+                             " (BootTime, or else DefaultBootTime)."};
 }
 
 Assumption assumed_storage_speed(const ClusterState& state) {
-  const auto unlimited = std::ranges::count_if(volume_names(state), [&](const std::string& volume) {
-    return state.property(ObjectKind::kVolume, volume, "Speed").number() == 0;
-  });
+  std::uint64_t slowest = UINT64_MAX;
+  std::size_t unlimited = 0;
+  for (const std::string& volume : volume_names(state)) {
+    const std::uint64_t speed = state.property(ObjectKind::kVolume, volume, "Speed").number();
+    if (speed == 0) ++unlimited;
+    slowest = std::min(slowest, speed);
+  }
   return {"volumes_without_speed", unlimited,
-          unlimited == 0 ? "VMs are saved and restored at the Speed of their volume."
+          unlimited == 0 ? "VMs are saved and restored at the Speed of their volume, which is at least " +
+                               std::to_string(slowest) + " MB/s."
                          : "VMs are saved and restored in no time on a volume that has no Speed."};
 }
 
@@ -161,8 +165,7 @@ std::vector<std::string> ignored_settings_of(const std::vector<const ClusterStat
     if (spec.access == Access::kReadOnly) continue;
     if (spec.name == "VmId" || spec.name == "StartMemory") continue;  // The cluster sets these.
     for (const ClusterState* state : states) {
-      const bool is_dormant = spec.name == "CsvBalancer" && !state->has_windows_values();
-      if (spec.effect != Effect::kStored && !is_dormant) continue;
+      if (spec.effect != Effect::kStored) continue;
       if (!state->objects_with(spec.kind, spec.name).empty()) names.emplace(spec.name);
     }
   }

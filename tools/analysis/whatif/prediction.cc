@@ -31,9 +31,14 @@ ClusterState state_for_analysis(const ClusterState& state) {
     return spec != nullptr && !spec->no_meaning.empty();
   });
   ClusterState copy = ClusterState::from_rows(rows);
-  copy.put_property(ObjectKind::kCluster, "", "LocalFilesPinVms", Value::dword(1));
-  if (!copy.is_set(ObjectKind::kCluster, "", "S2DStrictMaintenance"))
-    copy.put_property(ObjectKind::kCluster, "", "S2DStrictMaintenance", Value::dword(1));
+  // A VM that has grown boots with less memory, but needs the rest again to do its work.
+  for (const auto& [name, row] : state.vms()) {
+    if (row->grown_bytes() == 0) continue;
+    pb::Vm vm = *row;
+    vm.mutable_config()->set_memory_bytes(assigned_memory(vm));
+    vm.clear_grown_bytes();
+    copy.put(std::move(vm));
+  }
   return copy;
 }
 

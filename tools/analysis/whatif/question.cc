@@ -221,7 +221,15 @@ Result<std::pair<Forecast, Forecast>> Inquiry::forecasts() const {
 }
 
 Assumptions Inquiry::assumptions_of(const Forecast& cluster) const {
-  return {assumptions_about(cluster.state(), link_speed()), subject_.ignored_columns,
+  std::vector<Assumption> made = assumptions_about(cluster.state(), link_speed());
+  const auto grown = std::ranges::count_if(
+      subject_.state.vms(), [](const auto& vm) { return vm.second->grown_bytes() != 0; });
+  if (grown != 0) {
+    made.push_back({"grown_vms", grown,
+                    "A VM that has grown beyond its startup memory restarts only on a node that "
+                    "has room for all of it."});
+  }
+  return {std::move(made), subject_.ignored_columns,
           ignored_settings_of({&subject_.state, &cluster.state()})};
 }
 
@@ -249,7 +257,8 @@ Result<Answer> Inquiry::answer() {
     answer.changed = cluster.prediction(cases_in(cluster, shown), depth);
   if (!required_.empty()) {
     answer.requirement = requirement_of(cluster, answer.latest());
-    answer.requirement->is_undecided = subject_.has_hidden_faults;
+    if (subject_.has_hidden_faults) answer.requirement->doubt = "an active fault";
+    if (!subject_.described.vm_sizes) answer.requirement->doubt = "a VM of unknown size";
   }
   if (subject_.has_quorum && (question_.advise || !required_.empty() || is_overview)) {
     const Scope scope = scope_of(cluster, {std::begin(kSingleFailures), std::end(kSingleFailures)});
@@ -279,6 +288,10 @@ std::optional<Error> Inquiry::check_night_options() const {
     return bad_question(
         "--rolling drains every node, so " + std::string(name(kind)) + " is not a further failure.",
         "Choose a kind of loss, such as node.");
+  }
+  if (!subject_.described.vm_sizes) {
+    return Error{Code::kInvalidData, "A patch night has no verdict while the size of a VM is unknown.",
+                 "Add the VM to the file, and remove the file's warning about it."};
   }
   if (subject_.has_quorum && subject_.has_hidden_faults) {
     return Error{Code::kInvalidState, "A patch night has no verdict while a fault is active.",

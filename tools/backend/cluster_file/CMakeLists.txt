@@ -24,4 +24,4 @@ add_library(cluster_file STATIC
   switch_reader.cc
   vm_memory.cc
   yaml_text.cc)
-target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE yaml-cpp project_options)
+target_link_libraries(cluster_file PUBLIC launcher model yaml_files PRIVATE conversion yaml-cpp project_options)

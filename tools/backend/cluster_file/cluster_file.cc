@@ -79,7 +79,8 @@ std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dr
   return problems;
 }
 
-ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes) {
+ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes,
+                                 const ProfileChoice& profile) {
   if (bytes.size() > kLongestClusterFile) {
     const std::string most = show_size(kLongestClusterFile);
     return {std::nullopt, {{{}, "A cluster file can have " + most + " at most.", ""}}};
@@ -88,15 +89,12 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
   if (decoded.problem) return {std::nullopt, {*decoded.problem}};
   ClusterFile file;
   if (decoded.first_ansi_line != 0) file.warnings.push_back(ansi_warning(decoded.first_ansi_line));
-  std::vector<scenario::Problem> problems = read_steps(decoded.text, node_memory_bytes, file);
+  std::vector<scenario::Problem> problems = read_steps(decoded.text, node_memory_bytes, profile, file);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
   DryRun dry_run(ClusterState::born(bootstrap_of(file)));
   problems = perform_steps(file, dry_run);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
   for (const NodeId node : file.down_nodes) {
-    dry_run.edit([](ClusterState& state) {
-      state.put_property(ObjectKind::kCluster, "", "LocalFilesPinVms", Value::dword(1));
-    });
     dry_run.lose({node});
     dry_run.settle();
   }

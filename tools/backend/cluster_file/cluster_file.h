@@ -40,6 +40,13 @@ struct DescribedParts {
   bool networks = true;
   bool volumes = true;
   bool witness = true;
+  bool vm_sizes = true;  // It is false if the file lacks the VM of a role.
+};
+
+// What the caller says about the profile of a file.
+struct ProfileChoice {
+  const Profile* given = nullptr;  // It replaces the file's profile.
+  bool is_realistic = false;       // A file that names no profile gets the newest one.
 };
 
 struct ClusterFile {
@@ -52,6 +59,7 @@ struct ClusterFile {
   std::string first_volume;               // empty = Volume1
   bool uses_node_memory = false;  // A node has the memory that the caller gave for such nodes.
   DescribedParts described;
+  std::uint64_t assumed_reserve_bytes = 0;  // A step sets RootMemoryReserved, which the file lacks.
   std::vector<std::pair<std::string, Value>> settings;  // of the cluster, at its birth
   std::vector<SetupStep> steps;
   std::map<NodeId, std::vector<records::Change>> records;  // Only `up --import` uses them.
@@ -68,7 +76,8 @@ struct ClusterReading {
   std::vector<scenario::Problem> problems;
 };
 // `node_memory_bytes` is the memory of the nodes for which the file gives none, or 0.
-ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes = 0);
+ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memory_bytes = 0,
+                                 const ProfileChoice& profile = {});
 // Adds the vacant node numbers, the chosen sites and the first volume to a bootstrap that has a
 // node for each entry of `node_memory_bytes`. The steps expect a cluster that was created from it.
 void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap);

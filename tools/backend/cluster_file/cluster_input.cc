@@ -78,7 +78,7 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                                         "This is not a CSV file of VMs or nodes.",
                                         "A cluster file cannot be combined with other files."}));
     } else {
-      take_reading(read_cluster_file(file.bytes, node_memory_bytes), input, line_of);
+      take_reading(read_cluster_file(file.bytes, node_memory_bytes, options.profile), input, line_of);
     }
   }
   for (const auto& [field, title] : choices.value()) {
@@ -105,7 +105,7 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
   if (!input.problems.empty()) return input;
   input.warnings.insert(input.warnings.end(), inventory.warnings().begin(),
                         inventory.warnings().end());
-  take_reading(read_cluster_file(yaml, node_memory_bytes), input,
+  take_reading(read_cluster_file(yaml, node_memory_bytes, options.profile), input,
                [&inventory](const scenario::Problem& one) { return inventory.line_of(one); });
   return input;
 }

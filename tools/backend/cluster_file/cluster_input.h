@@ -35,13 +35,10 @@ struct ClusterInput {
   std::vector<IgnoredColumns> ignored_columns;
 };
 
-// What the caller supplies beside a CSV inventory, which then does not warn of lacking it.
+// What the caller supplies beside the files. An inventory does not warn of lacking it.
 struct InventoryOptions {
-  bool is_realistic =
-      false;  // An inventory that does not tell its release gets the newest profile.
-  bool has_profile = false;
+  ProfileChoice profile = {};
   bool has_witness = false;
-  bool assumes_memory = false;  // A node of unknown size gets ample memory, with a warning.
   std::vector<std::string> columns = {};  // the values of --column
 };
 

@@ -338,13 +338,12 @@ std::string CsvInventory::truth_in(const Row& row, Column column) {
 }
 
 void CsvInventory::state_assumptions() {
-  const std::string profile(options_.is_realistic ? profiles().back().name : "2022");
+  const std::string profile(options_.profile.is_realistic ? newest_profile().name : "2022");
   const bool lacks_profile = cluster_.fields.try_emplace("profile", profile).second;
   warnings_.push_back(std::string("A CSV inventory lacks the ") +
                       (options_.has_witness ? "" : "witness, ") +
-                      "networks, placement rules and the memory that Windows itself uses, so they "
-                      "are left out. Export-FailsimCluster.ps1 exports them.");
-  if (lacks_profile && !options_.has_profile) {
+                      "networks and placement rules, so they are left out. Export-FailsimCluster.ps1 exports them.");
+  if (lacks_profile && options_.profile.given == nullptr) {
     warnings_.push_back("The defaults of Windows Server " + profile + " are assumed.");
   }
   if (!volumes_.empty() && !has_drives_) {
@@ -372,13 +371,7 @@ std::string CsvInventory::to_yaml() {
   }
   const auto lacking = std::ranges::find_if(
       nodes_, [](const Object& node) { return !node.fields.contains("memory"); });
-  const bool lacks_memory = lacking != nodes_.end() && !has_node_memory_;
-  if (lacks_memory && options_.assumes_memory) {
-    for (Object& node : nodes_) node.fields.emplace("memory", "4TiB");
-    warnings_.emplace_back(
-        "A node of unknown size is assumed to have 4 TiB of memory. Add --node-memory, or name the "
-        "CSV file of Get-VMHost, too.");
-  } else if (lacks_memory && problems_.empty()) {
+  if (lacking != nodes_.end() && !has_node_memory_ && problems_.empty()) {
     refuse(lacking->origin,
            "The CSV inventory does not give the memory of " + shortened(lacking->name) + ".",
            "Add an option like --node-memory 512GiB, or name the CSV file of Get-VMHost, too.");

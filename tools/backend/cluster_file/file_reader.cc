@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
@@ -13,6 +14,7 @@
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_defaults.h"
 #include "cluster/state/volumes.h"
+#include "storage/conversion/settings.h"
 #include "tools/backend/cluster_file/group_reader.h"
 #include "tools/backend/cluster_file/keys.h"
 #include "tools/backend/cluster_file/record_section.h"
@@ -24,10 +26,15 @@
 namespace failsim::whatif {
 namespace {
 
+// Export-FailsimCluster.ps1 writes this warning.
+constexpr std::string_view kMissingVmWarning = "The VM of a role was not found";
+
 class FileReader {
  public:
-  FileReader(std::string_view text, std::uint64_t node_memory_bytes, ClusterFile& file)
+  FileReader(std::string_view text, std::uint64_t node_memory_bytes, const ProfileChoice& profile,
+             ClusterFile& file)
       : text_(text),
+        profile_(profile),
         node_memory_bytes_(node_memory_bytes),
         file_(file),
         builder_(file, problems_, text.size()),
@@ -37,7 +44,9 @@ class FileReader {
 
  private:
   void read_cluster(const YAML::Node& node);
+  void read_settings(const Entry* entry);
   void read_profile(const Entry* entry);
+  void assume_reserve(const ClusterState& configured, scenario::Position position);
   void read_warnings(const Entry* entry);
   void read_layout(const Entry* entry, const char* count, std::size_t most,
                    std::vector<std::string>& names);
@@ -52,6 +61,7 @@ class FileReader {
   }
 
   const std::string_view text_;
+  ProfileChoice profile_;
   const std::uint64_t node_memory_bytes_;
   ClusterFile& file_;
   scenario::Problems problems_;
@@ -107,20 +117,19 @@ void FileReader::read_cluster(const YAML::Node& node) {
     builder_.add(Stage::kMembers, witness->position) = *request;
     groups_.set_witness(request->set_quorum().witness());
   }
-  if (const Entry* settings = root.take("settings")) {
-    builder_.read_properties(Entries(settings->value, "settings", problems_),
-                             {ObjectKind::kCluster}, "");
-  }
-  read_profile(root.take("profile"));
+  read_settings(root.take("settings"));
   if (builder_.parsed(root.take("realistic"), truth_called).value_or(false))
-    file_.settings.emplace_back("Realistic", Value::dword(1));
+    profile_.is_realistic = true;
+  read_profile(root.take("profile"));
   ClusterState configured;
   for (const auto& [name, value] : file_.settings)
     configured.put_property(ObjectKind::kCluster, "", name, value);
+  assume_reserve(configured, version->position);
   groups_.set_services(service_resources(configured));
   builder_.each_in(root.take("network-settings"), [this](const Entry& one) { read_network(one); });
   const Entry* first = root.take("first-volume");
-  file_.described = {networks != nullptr, first != nullptr, witness != nullptr};
+  file_.described = {networks != nullptr, first != nullptr, witness != nullptr,
+                     file_.described.vm_sizes};
   first_volume_ = builder_.parsed(first, as_written).value_or(first_volume_);
   if (first_volume_ != kFirstVolume) {
     if (const auto error = volume_name_refused(first_volume_)) builder_.refuse(*first, *error);
@@ -144,15 +153,50 @@ void FileReader::read_cluster(const YAML::Node& node) {
   builder_.read_properties(root, {}, "");
 }
 
-void FileReader::read_profile(const Entry* entry) {
-  const auto profile = builder_.parsed(entry, profile_called);
-  if (!profile) return;
-  for (const auto& [name, value] : file_.settings) {
-    if (name != "Profile" || find_profile(value.text()) == find_profile(*profile)) continue;
-    builder_.refuse(
-        *entry, {Code::kInvalidData, "The settings have another Profile.", "Keep one of them."});
+void FileReader::read_settings(const Entry* entry) {
+  if (entry == nullptr) return;
+  Entries settings(entry->value, "settings", problems_);
+  for (const Entry* one : settings.rest()) {
+    if (!conversion::is_dropped_property(one->key)) continue;
+    settings.skip(*one);
+    if (conversion::chooses_newest_profile(one->key, one->value.Scalar() != "0"))
+      profile_.is_realistic = true;
   }
-  file_.settings.emplace_back("Profile", Value::sz(*profile));
+  builder_.read_properties(settings, {ObjectKind::kCluster}, "");
+}
+
+void FileReader::read_profile(const Entry* entry) {
+  const auto name = builder_.parsed(entry, profile_called);
+  const Profile* profile = name ? find_profile(*name) : nullptr;
+  const auto is_profile = [](const auto& setting) { return setting.first == "Profile"; };
+  if (const auto set = std::ranges::find_if(file_.settings, is_profile);
+      set != file_.settings.end()) {
+    const Profile* in_settings = find_profile(set->second.text());
+    if (profile != nullptr && profile != in_settings) {
+      builder_.refuse(
+          *entry, {Code::kInvalidData, "The settings have another Profile.", "Keep one of them."});
+    }
+    profile = in_settings;
+    file_.settings.erase(set);
+  }
+  if (profile_.given != nullptr) profile = profile_.given;
+  if (profile == nullptr && profile_.is_realistic) profile = &newest_profile();
+  if (profile != nullptr)
+    file_.settings.emplace_back("Profile", Value::sz(std::string(profile->name)));
+}
+
+// Windows itself needs memory. The reserve is set after the VMs have started, because the file
+// says that they fit.
+void FileReader::assume_reserve(const ClusterState& configured, scenario::Position position) {
+  constexpr std::uint64_t kMostMebibytes = 4096;
+  const PropertySpec& spec = *find(ObjectKind::kCluster, "RootMemoryReserved");
+  if (!configured.profile().is_windows() || configured.is_set(spec.kind, "", spec.name)) return;
+  const std::uint64_t mebibytes =
+      std::min(kMostMebibytes, std::ranges::min(file_.node_memory_bytes) / 8 / kMebibyte);
+  if (std::cmp_less(mebibytes, spec.minimum)) return;
+  file_.assumed_reserve_bytes = mebibytes * kMebibyte;
+  builder_.add(Stage::kLimits, position) =
+      property_request(spec, "", Value::dword(static_cast<std::uint32_t>(mebibytes)));
 }
 
 void FileReader::read_warnings(const Entry* entry) {
@@ -161,6 +205,7 @@ void FileReader::read_warnings(const Entry* entry) {
   if (!texts) return builder_.refuse(*entry, texts.error());
   for (const std::string& text : texts.value()) {
     if (!text.empty()) file_.warnings.push_back({{}, text, ""});
+    if (text.starts_with(kMissingVmWarning)) file_.described.vm_sizes = false;
   }
 }
 
@@ -306,8 +351,8 @@ void FileReader::read_volume(const Entry& entry) {
 }  // namespace
 
 std::vector<scenario::Problem> read_steps(std::string_view text, std::uint64_t node_memory_bytes,
-                                          ClusterFile& file) {
-  return FileReader(text, node_memory_bytes, file).read();
+                                          const ProfileChoice& profile, ClusterFile& file) {
+  return FileReader(text, node_memory_bytes, profile, file).read();
 }
 
 }  // namespace failsim::whatif

@@ -12,6 +12,6 @@ namespace failsim::whatif {
 // Fills all but the state. It checks the form of everything; whether the parts go together is the
 // cluster's to say.
 std::vector<scenario::Problem> read_steps(std::string_view text, std::uint64_t node_memory_bytes,
-                                          ClusterFile& file);
+                                          const ProfileChoice& profile, ClusterFile& file);
 
 }  // namespace failsim::whatif

@@ -61,7 +61,7 @@ std::string FileWriter::write() const {
                            : state_.cluster().is_cloud_witness() ? "cloud"
                                                                  : "share";
   std::string text = "failsim-cluster: 1\nname: " + scalar(state_.cluster().name()) +
-                     "\nwitness: " + (witness == kNoNode ? "none" : kind) + "\n";
+                     "\nprofile: " + scalar(std::string(state_.profile().name)) + "\nwitness: " + (witness == kNoNode ? "none" : kind) + "\n";
   if (names_.sites != std::vector{site_name(1)}) text += "sites: " + sequence(names_.sites) + "\n";
   text += "networks: " + sequence(names_.networks) + "\n";
   if (first_volume(state_) != kFirstVolume) {
@@ -77,6 +77,9 @@ std::string FileWriter::write() const {
   };
   Fields settings;
   add_properties(ObjectKind::kCluster, "", settings);
+  // A reader would assume a reserve.
+  if (state_.profile().is_windows() && !state_.is_set(ObjectKind::kCluster, "", "RootMemoryReserved"))
+    settings.push_back("RootMemoryReserved: " + std::to_string(UINT32_MAX));
   section("settings", settings);
   section("nodes", lines_of(state_.nodes(), &FileWriter::node));
   section("network-settings", networks());
@@ -277,6 +280,7 @@ void FileWriter::add_properties(ObjectKind kind, const std::string& object, Fiel
 bool FileWriter::is_its_own(const PropertySpec& spec, const std::string& object,
                             const Value& value) const {
   if (spec.kind == ObjectKind::kResource) return spec.name == "PersistentState";
+  if (spec.kind == ObjectKind::kCluster) return spec.name == "Profile";
   // After an eviction, the pool may be too small for it.
   if (spec.name == "Resiliency") return resiliency_refused(state_, value.number()).has_value();
   if (spec.kind != ObjectKind::kVm) return false;

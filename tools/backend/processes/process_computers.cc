@@ -113,7 +113,7 @@ std::optional<std::uint32_t> ProcessComputers::service_of(NodeId node) const {
 }
 
 bool ProcessComputers::has_automatic_service(NodeId node) const {
-  return !newest_report().is_service_separate || starts_service_at_boot(host_, node);
+  return starts_service_at_boot(host_, node);
 }
 
 void ProcessComputers::start_process(NodeId node, bool with_service) {

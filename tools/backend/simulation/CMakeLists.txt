@@ -10,6 +10,7 @@ add_library(sim STATIC
   guest_runner.cc
   host.cc
   injector.cc
+  leader_loss_audit.cc
   machine_faults.cc
   machine_orders.cc
   network.cc

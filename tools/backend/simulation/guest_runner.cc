@@ -6,6 +6,7 @@
 
 #include "cluster/vm/saved_state.h"
 #include "cluster/vm/task_result.h"
+#include "tools/backend/simulation/leader_loss_audit.h"
 #include "tools/backend/simulation/progress_audit.h"
 #include "tools/backend/simulation/restart_audit.h"
 #include "tools/backend/simulation/transfer.h"
@@ -53,6 +54,8 @@ void GuestRunner::order(const GuestOrder& order) {
     is_executing_ = false;
   }
   order_ = order;
+  if (phase_ == Phase::kPresent && (order.is_terminated || order.lacks_storage))
+    host_.leader_loss_audit().guest_lost_lease(vm_, host_.process().node);
   if (order.is_terminated && phase_ == Phase::kPresent) {
     catch_up();
     if (is_executing_) begin_pause(pb::Outage::LEASE_EXPIRED, progressed_to_);

@@ -30,8 +30,7 @@ std::uint32_t SimulatedPower::setting(std::string_view name) const {
 }
 
 bool SimulatedPower::has_automatic_service(NodeId node) const {
-  return listener_ == nullptr || setting("SeparateClusterService") == 0 ||
-         listener_->has_automatic_service(node);
+  return listener_ == nullptr || listener_->has_automatic_service(node);
 }
 
 node::Votes SimulatedPower::votes() const {

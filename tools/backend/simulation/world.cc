@@ -131,7 +131,14 @@ void World::check_periodically() {
   dependency_audit_.sample();
   restart_audit_.sample();
   progress_audit_.sample();
+  leader_loss_audit_.sample();
   queue_.after(kSecond, [this] { check_periodically(); });
+}
+
+bool World::is_built_reliable() const {
+  constexpr Duration kSlow = 50 * kMillisecond;
+  return config_.link.loss_per_mille == 0 && config_.link.delay_max < kSlow &&
+         config_.disk.sync_max < kSlow;
 }
 
 void World::note_wrong_clock() {

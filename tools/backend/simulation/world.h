@@ -28,6 +28,7 @@
 #include "tools/backend/simulation/event_queue.h"
 #include "tools/backend/simulation/failpoints.h"
 #include "tools/backend/simulation/host.h"
+#include "tools/backend/simulation/leader_loss_audit.h"
 #include "tools/backend/simulation/network.h"
 #include "tools/backend/simulation/process.h"
 #include "tools/backend/simulation/progress_audit.h"
@@ -177,6 +178,8 @@ class World {
   // ---- the rest of the world ----
   node::Power& power() { return power_.power(); }
   const node::Power& power() const { return power_.power(); }
+  // Returns true if, without a fault, no message is lost and neither links nor disks are slow.
+  bool is_built_reliable() const;
   Network& network() { return network_; }
   // Returns when a message of the node last reached another node.
   Time last_arrival_from(NodeId node) const { return dependency_audit_.last_arrival_from(node); }
@@ -274,6 +277,7 @@ class World {
   incident::ActionLog actions_;
   DependencyAudit dependency_audit_{*this};
   RestartAudit restart_audit_{*this};
+  LeaderLossAudit leader_loss_audit_{*this};
   SimulatedPower power_{*this, config_.listener};
 };
 

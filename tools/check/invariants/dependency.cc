@@ -234,9 +234,7 @@ class LossSurvey {
 
 bool may_unpin_vms(const pb::EventRecord& event) {
   return is_event(event.kind(), "vm-clustered") || is_event(event.kind(), "hardware") ||
-         is_event(event.kind(), "node-evicted") || is_event(event.kind(), "resource-added") ||
-         (is_event(event.kind(), "property") &&
-          event_field(event, "name").text() == "LocalFilesPinVms");
+         is_event(event.kind(), "node-evicted") || is_event(event.kind(), "resource-added");
 }
 
 }  // namespace
@@ -252,7 +250,6 @@ void DependencyChecker::follow_local_files(const ClusterState& state) {
   }
   last_event_ = state.cluster().last_event();
   const std::map<std::string, NodeId> known = std::exchange(local_file_nodes_, {});
-  if (state.cluster_dword("LocalFilesPinVms") == 0) return;
   for (const auto& [name, hardware] : state.hardware()) {
     const pb::Vm& vm = *state.vm(name);
     if (vm.is_unclustered() || !has_local_disk(state, vm)) continue;

@@ -133,6 +133,8 @@ inline constexpr Rule kRules[] = {
      "A stop or restart of a node that is not forced leaves a majority of the voters running",
      "This invariant is checked only in simulated scenarios, while the leader reaches every voter "
      "that runs"},
+    {"S45", "The loss of only the leader interrupts no VM on another node",
+     "This invariant is checked only in the simulation, if no message is lost and nothing is slow"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

@@ -90,7 +90,6 @@ int move_group(Context& context, const Arguments& arguments) {
   if (!is_there) return status;
   const json::value group = context.client().get(group_target(name));
   context.output().message("The group is on " + text_in(group.as_object(), "owner_node") + ".");
-  warn_of_move(context.output(), group);
   return status;
 }
 

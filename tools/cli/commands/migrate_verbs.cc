@@ -199,7 +199,6 @@ Finish begin(Context& context, const Arguments& arguments) {
   }
   const std::uint64_t job = task_in(answer);
   if (arguments.flag("--no-wait")) return [&context, job] { return show_job(context, job); };
-  warn_of_move(context.output(), context.client().get("/v1/vms/" + percent_encoded(vm)));
   if (!is_live(context, job)) return [&context, vm, job] { return follow_move(context, vm, job); };
   return [&context, vm, job] { return follow(context, vm, job); };
 }

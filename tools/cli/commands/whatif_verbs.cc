@@ -55,7 +55,7 @@ bool has_quorum_now(Context& context) {
 
 whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments) {
   if (!arguments.all("FILE").empty()) {
-    whatif::ClusterInput input = cluster_in_files(arguments.all("FILE"), arguments);
+    whatif::ClusterInput input = cluster_in_files(arguments.all("FILE"), arguments, /*is_realistic=*/true);
     const whatif::DescribedParts described = input.cluster->described;
     // The reader of a CSV inventory has already said what such files lack.
     if (!input.is_inventory && !described.networks) {
@@ -140,8 +140,10 @@ int what_if(Context& context, const Arguments& arguments) {
   const whatif::Question question = question_in(arguments);
   const std::optional<OutputFile> page = page_asked_for(arguments, kWhatIfPage);
   whatif::Subject cluster = cluster_asked_about(context, arguments);
-  if (arguments.flag("--realistic"))
-    cluster.state.put_property(ObjectKind::kCluster, "", "Realistic", Value::dword(1));
+  if (arguments.flag("--realistic") && !cluster.state.is_set(ObjectKind::kCluster, "", "Profile")) {
+    cluster.state.put_property(ObjectKind::kCluster, "", "Profile",
+                               Value::sz(std::string(newest_profile().name)));
+  }
   if (arguments.flag("--s2d"))
     cluster.state.put_property(ObjectKind::kCluster, "", "S2DEnabled", Value::dword(1));
   if (arguments.flag("--rolling")) {
@@ -174,7 +176,7 @@ std::vector<Verb> whatif_verbs() {
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
         column_option(), realistic_option(), s2d_option(),
         option("--profile", "RELEASE",
-               "Use the defaults of this Windows Server release instead of the cluster's: " +
+               "Use this profile instead of the cluster's. A file that names none has the newest: " +
                    profile_names()),
         option("--witness", "KIND",
                "Assume this witness instead of the cluster's: none, share, disk or cloud"),

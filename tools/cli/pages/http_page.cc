@@ -132,8 +132,7 @@ that was started with `--no-faults` rejects fault requests with status 409.
 * `not_converging` is normally empty. If the remaining memory cannot be copied within the downtime limit,
   `not_converging` gives the reason and suggests a remedy.
 * `zero_pages` counts all-zero memory pages, whose contents were not sent. `duplicate_pages` counts pages that
-  were sent as a reference to an identical page. `compressed_pages` counts pages that were sent compressed. `kept_pages` counts pages that were
-  not sent, because the target node still had them from the last time that it hosted the VM.
+  were sent as a reference to an identical page. `compressed_pages` counts pages that were sent compressed.
 
 ### Jobs
 
@@ -227,7 +226,7 @@ stream as `?key=`. `/v1/tickets` returns one login ticket for each node, startin
 route `/v1/commands` accepts the commands `vm`, `migrate`, `property`, `explain`, `fault kinds|points`, and every command
 that has its own HTTP route. Unless the cluster was started with `--no-faults`, `/v1/commands` also accepts
 `fault inject|heal` and `node kill|start|stop`. `/v1/commands` runs up to eight commands at a time. Each command
-may run for at most two minutes. `/v1/commands` does not support the `Request-Id` header.
+may run for at most a day. `/v1/commands` does not support the `Request-Id` header.
 )page";
 
 // Returns the shell command for a route. `example` is a URL path, then optionally a space and a

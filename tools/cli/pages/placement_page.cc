@@ -96,27 +96,26 @@ std::string placement_page() {
 }
 
 std::string profiles_section() {
-  std::vector<std::string> columns = {"cluster property"};
+  std::vector<std::string> columns = {"property"};
   for (const Profile& profile : profiles()) columns.emplace_back(profile.name);
   std::string text =
       "\n## Profiles\n\nThe defaults above are those of the profile `fast`. `failsim up --profile` "
-      "selects another one. The profile also affects `FailoverThreshold` and "
-      "`RetryPeriodOnFailure`, as their rows say.\n\n" +
+      "selects another one. The profile also affects "
+      "`RetryPeriodOnFailure`, as its row says.\n\n" +
       head_of(columns);
   for (const Profile::Default& differing : profiles().back().defaults) {
     std::vector<std::string> row = {in_code(differing.property)};
+    if (differing.kind != ObjectKind::kCluster)
+      row.front().append(" of a ").append(name(differing.kind));
     for (const Profile& profile : profiles()) {
       const auto own =
           std::ranges::find(profile.defaults, differing.property, &Profile::Default::property);
       row.push_back(own != profile.defaults.end()
                         ? std::to_string(own->value)
-                        : to_text(default_value(*find(ObjectKind::kCluster, differing.property))));
+                        : to_text(default_value(*find(differing.kind, differing.property))));
     }
     text += row_of(row);
   }
-  columns.front() = "property";
-  text += "\nWith `ValuesLikeWindows`, which `--realistic` sets, these defaults apply too:\n\n" +
-          head_of(columns);
   for (const PropertySpec& spec : all_properties()) {
     const auto* first = std::ranges::find(kReleaseDefaults, spec.name, &ReleaseDefault::property);
     if (first == std::end(kReleaseDefaults)) continue;

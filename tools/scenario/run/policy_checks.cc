@@ -52,8 +52,7 @@ bool may_run_on(const ClusterState& state, const pb::Vm& group, const pb::Node& 
   }
   if (has_rival_on(state, group, node)) return false;
   if (group.only_group()) return true;
-  const bool is_pinned = state.cluster_dword("LocalFilesPinVms") != 0 && local_file(state, group);
-  if (is_pinned && node.id() != group.owner()) return false;
+  if (node.id() != group.owner() && local_file(state, group)) return false;
   const HostNeeds needs = needs_of(state, group.name());
   const HostOffer offer = offer_of(state, node);
   const bool has_memory = (node.id() == group.owner() && holds_memory(group)) ||

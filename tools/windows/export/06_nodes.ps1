@@ -46,8 +46,6 @@ function Format-Setting {
         }
     }
     if ($HasPool) { 'S2DEnabled: 1  # the volumes are on the disks of the nodes (Storage Spaces Direct)' }
-    if ($HasPool) { 'S2DStrictMaintenance: 1  # no node can be drained while a volume is degraded' }
-    if ($WrittenPaths.Keys -match $LocalPath) { 'LocalFilesPinVms: 1  # a VM with a local file cannot move' }
     foreach ($site in Get-Field $TheCluster PreferredSite | Where-Object { $_ -in $Sites }) {
         "PreferredSite: $(Format-Name site $site)  # keeps quorum when the sites are partitioned"
     }

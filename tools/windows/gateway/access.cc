@@ -12,13 +12,15 @@
 #include "node/api/wmi_json.h"
 #include "node/page/commands.h"
 #include "tools/backend/client/tasks.h"
+#include "tools/backend/command_runner.h"
 
 namespace failsim::remote {
 namespace {
 
 constexpr std::chrono::seconds kPatience{30};
 constexpr std::chrono::seconds kSignOfLife{3};
-constexpr std::chrono::seconds kLongestRun{125};  // a node ends a command before that
+// The control endpoint ends a command before this time.
+constexpr std::chrono::seconds kLongestRun{(cli::kLongestCommand / kSecond) + 5};
 constexpr const char* kCommands = "/v1/commands";
 
 // `Formed` dissolves or forms the cluster, which concerns the membership of every node.

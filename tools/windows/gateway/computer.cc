@@ -8,19 +8,6 @@ namespace {
 
 constexpr std::chrono::seconds kOwnerLookupLimit{3};
 
-bool scripts_outlive_computer(const cli::ClusterDirectory& directory) {
-  const auto description = directory.description();
-  if (!description) return true;
-  try {
-    return cli::Client(directory, *description, kOwnerLookupLimit)
-               .get("/v1/computers")
-               .at("settings")
-               .at("ScriptsOutliveComputer") != 0;
-  } catch (const cli::Failure&) {
-    return true;  // No computer responds, so the script runs on none.
-  }
-}
-
 }  // namespace
 
 std::map<std::string, std::string> environment_of(const Computer& computer) {
@@ -57,10 +44,7 @@ Computer computer_of_gateway(const cli::ClusterDirectory& directory) {
   for (const NodeId node : nodes) {
     const std::optional<Computer> running = running_node(directory, node);
     if (!running) continue;
-    Computer chosen =
-        node == nodes.front() ? *running : owner_of_cluster_group(directory).value_or(*running);
-    if (scripts_outlive_computer(directory)) chosen.process.reset();
-    return chosen;
+    return node == nodes.front() ? *running : owner_of_cluster_group(directory).value_or(*running);
   }
   return {directory.names().node(nodes.empty() ? 1 : nodes.front())};
 }

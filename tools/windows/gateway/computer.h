@@ -17,8 +17,7 @@ struct Computer {
   bool operator==(const Computer&) const = default;
 
   std::string name;
-  // The node's process. Clients of the gateway's own address have none, and outlive every node,
-  // unless the cluster property `ScriptsOutliveComputer` is 0.
+  // The node's process. The gateway's own address has none, but the scripts that it starts do.
   std::optional<cli::NodeProcess> process = std::nullopt;
 };
 

@@ -81,9 +81,6 @@ TEST(Dependencies, AVolumeFailsBeyondItsResiliency) {
   const Answer drain = answer_for(degraded, {.drain = "C"});
   EXPECT_EQ(verdict_of(drain.as_it_is.outcomes.at(0)), Verdict::kStuck);
   EXPECT_NE(as_text(drain).find("Already impaired: The volume Two is degraded"), std::string::npos);
-  EXPECT_EQ(fates_in(replaced(degraded, "S2DEnabled", "S2DStrictMaintenance: 0, S2DEnabled"),
-                     {.drain = "C"}),
-            "two down (volume)");
 }
 
 TEST(Dependencies, ARunningRepairDoesNotCountAsFinished) {

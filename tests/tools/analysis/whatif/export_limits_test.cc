@@ -119,7 +119,7 @@ TEST(ClusterFileLimits, CountOnlyVmsGroupsAndResources) {
   for (std::size_t i = 1; i <= kMostObjects; ++i) names += ",r" + std::to_string(i);
   const auto problems_in = [](const std::string& more) {
     ClusterFile file;
-    return read_steps(three_nodes(more), 0, file);
+    return read_steps(three_nodes(more), 0, {}, file);
   };
   EXPECT_TRUE(problems_in("configuration: [" + names + "]").empty());
   EXPECT_EQ(problems_in("groups: {g: {owner: A, resources: [" + names + "]}}").at(0).text,

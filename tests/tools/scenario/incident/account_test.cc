@@ -166,12 +166,11 @@ TEST(Account, InfersOutagesWithoutQuorumAndAfterAStop) {
 
 TEST(Account, CountsAVmThatEndedWithoutQuorumFromTheEndOfItsLease) {
   const Evidence evidence = after(
-      {"do: property set vm/db BootTime 60000", "fault: freeze HV02,HV03 for=20s", "pause: 30s"},
-      "settings: {EndVmsWithoutQuorum: 1}");
+      {"do: property set vm/db BootTime 60000", "fault: freeze HV02,HV03 for=20s", "pause: 30s"});
   EXPECT_THAT(causes_for(evidence, "db"), ElementsAre("HV02 and HV03 froze (fault 1)."));
   EXPECT_EQ(causes_for(evidence, "web"), causes_for(evidence, "db"));
   EXPECT_THAT(text_of(evidence),
-              has("db is still down after up to 29.", "EndVmsWithoutQuorum = 1"));
+              has("db is still down after up to 29.", "SameSubnetThreshold"));
 }
 
 TEST(Account, FollowsAVmThroughItsRenameAndDeletion) {

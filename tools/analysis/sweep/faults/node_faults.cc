@@ -79,7 +79,7 @@ class NodeDeath : public ActiveFault {
   }
 
  private:
-  // A realistic cluster ignores the supervisor's report, and would fail over only after minutes.
+  // A Windows profile ignores the supervisor's report, and would fail over only after minutes.
   // The program's request cannot be held for so long.
   void report_deaths(const std::vector<NodeProcess>& processes) {
     if (context_.run.start.cluster.cluster_dword("ReportDeadComputers") != 0) return;

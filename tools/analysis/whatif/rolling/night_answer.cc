@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "cluster/property/realistic.h"
+#include "cluster/property/profile.h"
 #include "tools/analysis/whatif/phrases.h"
 #include "tools/analysis/whatif/rolling/exposure_watch.h"
 
@@ -10,12 +10,10 @@ namespace failsim::whatif {
 
 Duration usual_reboot_time(const ClusterState& state) {
   constexpr std::string_view kProperty = "RebootTime";
-  const bool is_given =
-      state.is_set(ObjectKind::kCluster, "", kProperty) && state.cluster_dword(kProperty) != 0;
-  return kMillisecond *
-         (is_given ? state.cluster_dword(kProperty)
-                   : std::ranges::find(kRealisticSettings, kProperty, &RealisticSetting::property)
-                         ->in_virtual_time);
+  const std::uint32_t own = state.cluster_dword(kProperty);
+  const auto of_windows =
+      std::ranges::find(newest_profile().defaults, kProperty, &Profile::Default::property);
+  return kMillisecond * (own != 0 ? own : of_windows->value);
 }
 
 std::vector<Assumption> assumptions_about_night(const ClusterState& state, Duration reboot_time) {

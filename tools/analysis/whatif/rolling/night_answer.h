@@ -25,7 +25,7 @@ struct NightAnswer {
   }
 };
 
-// Returns RebootTime if the cluster has one, and otherwise that of `--realistic`.
+// Returns RebootTime if the cluster has one, and otherwise that of Windows.
 Duration usual_reboot_time(const ClusterState& state);
 std::vector<Assumption> assumptions_about_night(const ClusterState& state, Duration reboot_time);
 // Finds the cases of these kinds that are not survived at some time of the night.

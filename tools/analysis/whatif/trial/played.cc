@@ -20,8 +20,6 @@ sim::WorldConfig world_of(const ClusterFile& file, std::uint64_t seed) {
   config.nodes = static_cast<std::uint32_t>(file.node_memory_bytes.size());
   config.node_memory_bytes = file.node_memory_bytes.back();
   config.properties.clear();
-  config.properties.emplace_back("LocalFilesPinVms", 1);
-  config.properties.emplace_back("S2DStrictMaintenance", 1);
   for (const auto& [name, value] : file.settings) {
     config.typed_properties.emplace_back(name, value);
   }

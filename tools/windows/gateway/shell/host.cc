@@ -19,8 +19,8 @@ namespace failsim::remote {
 namespace {
 
 constexpr std::chrono::minutes kLongestStart{2};
-constexpr std::chrono::minutes kLongestCommand{15};
-constexpr std::chrono::hours kLongestRemoting{8};
+// A patch night on real processes takes several minutes for each node.
+constexpr std::chrono::hours kLongestJob{8};
 constexpr std::chrono::milliseconds kBetweenLooks{100};
 constexpr timeval kLongestSend{30, 0};
 constexpr std::size_t kLongestLineBytes = std::size_t{2} << 20;
@@ -119,7 +119,7 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
 }
 
 bool Host::run(Job& job) {
-  const Clock::time_point deadline = Clock::now() + kLongestCommand;
+  const Clock::time_point deadline = Clock::now() + kLongestJob;
   send(job.order());
   while (const auto message = next(job, deadline)) {
     job.write(Job::Stream::kOut, cli::text_in(*message, "stdout"_opt));
@@ -140,7 +140,7 @@ bool Host::run(Job& job) {
 }
 
 int Host::serve(Job& session) {
-  const Clock::time_point deadline = Clock::now() + kLongestRemoting;
+  const Clock::time_point deadline = Clock::now() + kLongestJob;
   while (next(session, deadline)) {
   }
   return session.is_canceled() ? kExitFailed : process_->exit_status();

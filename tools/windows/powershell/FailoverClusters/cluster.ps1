@@ -49,14 +49,12 @@ function Set-Witness([object] $Cluster, [string] $Kind, [object] $Disk) {
 }
 
 function New-QuorumSetting([object] $Cluster) {
-    $setting = [pscustomobject] @{
+    [pscustomobject] @{
         PSTypeName     = 'Microsoft.FailoverClusters.PowerShell.ClusterQuorumSettings'
         Cluster        = $Cluster
         QuorumResource = (Get-Witness $Cluster) ?? $null
         QuorumType     = [Microsoft.FailoverClusters.PowerShell.ClusterQuorumType]::Majority
     }
-    Add-ReleaseView (Get-Origin $Cluster).Connection $setting ClusterQuorumSettings
-    $setting
 }
 
 function Get-ClusterQuorum {

@@ -31,8 +31,7 @@ function Add-ClusterGroup {
 
 function Add-ClusterVirtualMachineRole {
     # .SYNOPSIS
-    # Makes a VM a clustered role with the VM's name. Without --realistic, New-VM has clustered its VM already, so for
-    # such a VM the cmdlet only returns the role.
+    # Makes a VM a clustered role with the VM's name. For a VM that is clustered already, it only returns the role.
     [CmdletBinding()]
     param([Alias('VirtualMachine', 'VM')] [string] $VMName, [string] $Name, [guid] $VMId,
         [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster)
@@ -85,7 +84,6 @@ function Invoke-Move([Management.Automation.PSCmdlet] $Cmdlet, [string] $Kind, [
     Invoke-OnCluster $Cmdlet $Kind -By $by {
         param([object] $object)
         & $Move $object $target
-        if (-not $Cmdlet.MyInvocation.BoundParameters['Cancel']) { Write-MoveWarning $Cmdlet $object }
     }
 }
 

@@ -83,7 +83,7 @@ function Remove-Cluster {
 
 # $Verb is start or stop.
 function Switch-Cluster([hashtable] $Connection, [string] $Verb) {
-    Invoke-PowerCommand $Connection ('cluster', $Verb + (Get-ServiceOption $Connection))
+    Invoke-PowerCommand $Connection ('cluster', $Verb, '--service')
 }
 
 function Stop-Cluster {

@@ -43,7 +43,7 @@ function Resume-ClusterNode {
 
 function Stop-ClusterNode {
     # .SYNOPSIS
-    # Stops the Cluster service on nodes and, without --realistic, their computers. It refuses to end the quorum. The
+    # Stops the Cluster service on nodes, and leaves their computers on. It refuses to end the quorum. The
     # cmdlet ignores -Wait and returns when the nodes are Down.
     [CmdletBinding(SupportsShouldProcess)]
     param([string[]] $Name, [Parameter(ValueFromPipeline)] [psobject] $InputObject, [string] $Cluster, [int] $Wait)
@@ -51,7 +51,7 @@ function Stop-ClusterNode {
         Invoke-OnCluster $PSCmdlet ClusterNode -Unnamed Local {
             param([object] $node)
             if (-not (Confirm-Change $PSCmdlet $node)) { return }
-            Stop-Node $node (Get-ServiceOption (Get-Origin $node).Connection)
+            Stop-Node $node '--service'
             $node
         }
     }
@@ -60,8 +60,8 @@ function Stop-ClusterNode {
 # It looks nothing up before it starts the node: there may be no quorum until then.
 function Start-ClusterNode {
     # .SYNOPSIS
-    # Starts the Cluster service on nodes, and can force quorum or clear a quarantine. Without --realistic, it turns
-    # their computers on and returns when they are Up. With it, they are still Joining. The cmdlet ignores -Wait.
+    # Starts the Cluster service on nodes, and can force quorum or clear a quarantine. It returns while the nodes
+    # are still Joining, and cannot turn a computer on. The cmdlet ignores -Wait.
     [CmdletBinding()]
     param([ValidateNotNullOrEmpty()] [string[]] $Name, [Alias('fq', 'FixQuorum')] [switch] $ForceQuorum,
         [Alias('cq')] [switch] $ClearQuarantine, [Alias('pq')] [switch] $PreventQuorum,
@@ -77,8 +77,7 @@ function Start-ClusterNode {
             Invoke-Step $PSCmdlet {
                 $connection = Get-ConnectionOf $InputObject $Cluster
                 $node = Resolve-ComputerName $connection $one
-                $until = @(if (-not (Test-Setting $connection RestartAlwaysWaits)) { '--until-joining' })
-                Invoke-NodeVerb $connection start $node ($options + $until + (Get-ServiceOption $connection))
+                Invoke-NodeVerb $connection start $node ($options + '--until-joining', '--service')
                 Find-ClusterObject $connection ClusterNode $node
             } $one
         }

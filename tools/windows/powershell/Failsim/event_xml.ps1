@@ -8,17 +8,15 @@ $EntryOfRecord = [Runtime.CompilerServices.ConditionalWeakTable[object, hashtabl
 
 function Get-RecordEntry([psobject] $Record) { $EntryOfRecord.GetOrCreateValue($Record) }
 
-# The element EventData always has the values of Properties. They have names if they are Windows' data.
 function Format-EventData([hashtable] $Entry, [string] $Attribute) {
-    if (-not ($Entry.has_user_data -and $Entry.like_windows)) {
-        $isNamed = -not $Entry.has_user_data -and "$($Entry.data.ForEach({ $_.value }))" -ceq "$($Entry.properties)"
-        $data = $isNamed ? $Entry.data.ForEach({ "<Data Name='$($_.name)'>$(ConvertTo-XmlText $_.value)</Data>" }) :
-            $Entry.properties.ForEach({ "<Data>$(ConvertTo-XmlText $_)</Data>" })
-        "<EventData>$(-join $data)</EventData>"
+    if ($Entry.has_user_data) {
+        $data = $Entry.data.ForEach({ "<$($_.name)>$(ConvertTo-XmlText $_.value)</$($_.name)>" })
+        return "<UserData><VmlEventLog$Attribute>$(-join $data)</VmlEventLog></UserData>"
     }
-    if (-not $Entry.has_user_data) { return }
-    $data = $Entry.data.ForEach({ "<$($_.name)>$(ConvertTo-XmlText $_.value)</$($_.name)>" })
-    "<UserData><VmlEventLog$Attribute>$(-join $data)</VmlEventLog></UserData>"
+    # The entries that scripts write have values without names.
+    $data = $Entry.data ? $Entry.data.ForEach({ "<Data Name='$($_.name)'>$(ConvertTo-XmlText $_.value)</Data>" }) :
+        $Entry.properties.ForEach({ "<Data>$(ConvertTo-XmlText $_)</Data>" })
+    "<EventData>$(-join $data)</EventData>"
 }
 
 # Windows' queries ignore namespaces and compare times, but plain XPath does neither. With -ForQuery, the XML therefore

@@ -10,7 +10,6 @@ $LocalSystem = [pscustomobject] @{ Value = 'S-1-5-18' } |
 
 function ConvertTo-EventRecord([hashtable] $Entry, [object] $Node) {
     $isOwn = -not $Entry['provider_guid']
-    $prefix = $isOwn -or $Entry.like_windows ? '' : "$($Entry.event ? $Entry.event.object : "node/$($Node.Name)") "
     $record = [pscustomobject] @{
         PSTypeName           = 'Failsim.Event'
         TimeCreated          = [datetime] $Entry.time
@@ -32,7 +31,7 @@ function ConvertTo-EventRecord([hashtable] $Entry, [object] $Node) {
         Keywords             = [long] $Entry.keywords
         KeywordsDisplayNames = @(if ($isOwn) { 'Classic' })
         Properties           = @(foreach ($value in $Entry.properties) { [pscustomobject] @{ Value = $value } })
-        Message              = $prefix + $Entry.message
+        Message              = $Entry.message
     }
     $record.PSObject.Methods.Add($EventToXml)
     $EntryOfRecord.Add($record, $Entry)

@@ -172,13 +172,10 @@ function Invoke-Command {
         $session, $block = Invoke-Step $PSCmdlet {
             $node = Find-Computer $computer -EvenDown
             $session = $computer -is [Failsim.Session] ? $computer : (New-NodeSession $node)
-            # If stopping the service turns the computer off, a script must still be able to start it this way.
-            if (Test-Setting (Get-Origin $node).Connection SeparateClusterService) {
-                if ($session.State -eq 'Opened' -and (Get-SessionScope $session).PrivateData -ne (Get-Boot $node)) {
-                    $session.State = 'Broken'
-                }
-                $null = Find-Computer $node
+            if ($session.State -eq 'Opened' -and (Get-SessionScope $session).PrivateData -ne (Get-Boot $node)) {
+                $session.State = 'Broken'
             }
+            $null = Find-Computer $node
             if ($session.State -ne 'Opened') {
                 throw (New-Refusal InvalidSessionState InvalidOperation "The session with $node is not open.")
             }

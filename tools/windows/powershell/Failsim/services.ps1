@@ -40,14 +40,8 @@ function New-ServiceObject([string] $Node, [psobject] $Instance) {
     $service
 }
 
-# If stopping the Cluster service turns the computer off, that service is still listed then.
 function Find-Service([psobject] $Computer, [string] $Name) {
-    $connection = Get-ConnectionOf $Computer
-    $answers = (Test-Setting $connection SeparateClusterService) -or (Invoke-UnlessUnserved {
-            -not (Get-SilenceCause (Find-ComputerRow $connection (Find-Computer $Computer -EvenDown)))
-        })
-    $instances = $answers ? (Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service') :
-        [pscustomobject] @{ Name = 'ClusSvc'; DisplayName = 'Cluster Service'; State = 'Stopped'; StartMode = 'Auto' }
+    $instances = Invoke-Wql (Find-Computer $Computer) root/cimv2 'SELECT * FROM Win32_Service'
     $found = @($instances).Where({ $_.DisplayName -eq $Name })
     if (-not $found) {
         $ifMissing = New-Refusal NoServiceFoundForGivenName ObjectNotFound "There is no service '$Name'."
@@ -77,13 +71,7 @@ function Switch-Service([psobject] $Service, [string] $Verb) {
     }
     if ($Service.Name -eq 'ClusSvc' -and $Verb -ne 'Start' -and
         ($Service.Status -eq 'Running' -or $Service.StartType -ne 'Disabled')) {
-        $computer = Find-Computer $node -EvenDown
-        $onlyService = Get-ServiceOption (Get-Origin $computer).Connection
-        # A script that ends with this computer could not start it again.
-        if ($Verb -eq 'Restart' -and -not $onlyService -and $computer.Name -eq $env:FAILSIM_ENDS_WITH) {
-            return Request-Shutdown $computer (Get-QuorumOption (Get-Origin $computer).Connection) -Restart
-        }
-        Stop-Node $computer ($onlyService + (Get-QuorumOption (Get-Origin $computer).Connection))
+        Stop-Node (Find-Computer $node -EvenDown) '--service', '--force'
         if ($Verb -eq 'Restart') { Start-ClusterService $node }
         return
     }
@@ -109,14 +97,12 @@ function Invoke-OnService([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock
     }
 }
 
-# A separate service counts as started before its node has joined.
+# The service counts as started before its node has joined.
 function Start-ClusterService([string] $Node) {
     $connection = Get-Connection
     $row = Invoke-UnlessUnserved { Find-ComputerRow $connection $Node }
     if ($row -and $row.service -ne 'Stopped') { return }
-    $options = Get-ServiceOption $connection
-    if ($options) { $options += '--no-wait' }
-    Invoke-NodeVerb $connection start $Node $options
+    Invoke-NodeVerb $connection start $Node '--service', '--no-wait'
 }
 
 function Get-Service {

@@ -1,21 +1,12 @@
-# Restarts and shuts down computers. docs/reference/realistic.md lists the settings that these cmdlets obey.
+# Restarts and shuts down computers. As on Windows, these cmdlets do not protect the quorum.
 
-# $Verb is stop or restart. Returns true if the computer has only begun to shut down.
+# $Verb is stop or restart. Returns when the computer has begun to shut down.
 function Invoke-ComputerShutdown([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Verb) {
-    $connection = (Get-Origin $Node).Connection
-    $options = Get-QuorumOption $connection
-    $endsScript = $Node.Name -eq $env:FAILSIM_ENDS_WITH
-    if (Test-Setting $connection RestartAlwaysWaits) {
-        if ($Verb -eq 'restart' -and $endsScript) { Request-Shutdown $Node $options -Restart }
-        else { & "$Verb-Node" $Node $options }
-        return $false
-    }
-    if ($Cmdlet.MyInvocation.BoundParameters['Wait'] -and ($endsScript -or $Node.Name -eq $env:FAILSIM_IN_SESSION)) {
+    if ($Cmdlet.MyInvocation.BoundParameters['Wait'] -and $Node.Name -in $env:FAILSIM_ENDS_WITH, $env:FAILSIM_IN_SESSION) {
         $message = "$Node is not restarted, because -Wait cannot be used for the computer that the script runs on."
         throw (New-Refusal CannotWaitLocalComputer InvalidOperation $message)
     }
-    Invoke-NodeVerb $connection $Verb $Node ($options + '--no-wait')
-    $true
+    Invoke-NodeVerb (Get-Origin $Node).Connection $Verb $Node '--force', '--no-wait'
 }
 
 # Returns when WinRM answers again. $Seconds is -1 for the longest wait, which is a day.
@@ -40,8 +31,7 @@ function Wait-ComputerRestart([object[]] $Nodes, [int] $Seconds) {
 
 function Restart-Computer {
     # .SYNOPSIS
-    # Restarts the computers of nodes. By default, it returns when each node is Up again. With --realistic, it restarts
-    # them all at once, and only -Wait makes it wait until WinRM answers.
+    # Restarts the computers of nodes, all at once. Only -Wait makes it wait until WinRM answers.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [switch] $Wait,
         [ValidateSet('Wmi', 'WinRM', 'PowerShell')] [string] $For, [Alias('TimeoutSec')] [int] $Timeout = -1,
@@ -50,10 +40,9 @@ function Restart-Computer {
     process {
         $restarting = Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            if (Test-Setting (Get-Origin $node).Connection RestartAlwaysWaits) {
-                Write-Unsimulated $PSCmdlet Timeout, Delay
-            }
-            if ((Confirm-Change $PSCmdlet $node) -and (Invoke-ComputerShutdown $PSCmdlet $node restart)) { $node }
+            if (-not (Confirm-Change $PSCmdlet $node)) { return }
+            Invoke-ComputerShutdown $PSCmdlet $node restart
+            $node
         }
         if ($Wait -and $restarting) { Invoke-Step $PSCmdlet { Wait-ComputerRestart $restarting $Timeout } }
     }
@@ -61,14 +50,13 @@ function Restart-Computer {
 
 function Stop-Computer {
     # .SYNOPSIS
-    # Shuts down the computers of nodes. By default, it returns when each node is Down. With --realistic, it returns at
-    # once.
+    # Shuts down the computers of nodes, and returns at once.
     [CmdletBinding(SupportsShouldProcess)]
     param([Parameter(ValueFromPipeline)] [psobject[]] $ComputerName, [switch] $Force, [pscredential] $Credential)
     process {
         Invoke-OnComputer $PSCmdlet {
             param([object] $node)
-            if (Confirm-Change $PSCmdlet $node) { $null = Invoke-ComputerShutdown $PSCmdlet $node stop }
+            if (Confirm-Change $PSCmdlet $node) { Invoke-ComputerShutdown $PSCmdlet $node stop }
         }
     }
 }

@@ -79,16 +79,13 @@ function Get-StorageJob {
     }
 }
 
-# Without S2DStrictMaintenance, neither a repair nor a drained node stands in the way.
 function Assert-SafeMaintenance([hashtable] $Connection, [string] $Name) {
-    $isStrict = (Get-PropertyTable $Connection cluster)['S2DStrictMaintenance'] -and
-        (Get-PropertyValue $Connection cluster S2DStrictMaintenance)
     $causes = @(foreach ($node in Get-ClusterObject $Connection ClusterNode) {
             $isAway = $node.State -notin 'Up', 'Paused' -or (Get-Setting $node StorageMaintenanceMode) -or
-                ($isStrict -and $node.DrainStatus -ne 'NotInitiated')
+                $node.DrainStatus -ne 'NotInitiated'
             if ($isAway -and $node.Name -ne $Name) { "the disks of $node are unavailable" }
         })
-    if ($isStrict -and (Invoke-Api $Connection GET repairs)) { $causes += 'their repair is not complete' }
+    if (Invoke-Api $Connection GET repairs) { $causes += 'their repair is not complete' }
     if (-not $causes) { return }
     $reason = "Currently unsafe to perform the operation. The virtual disks are degraded, because $($causes[0])."
     throw (New-Refusal ERROR_INVALID_STATE InvalidOperation $reason)

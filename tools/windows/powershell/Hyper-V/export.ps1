@@ -161,9 +161,8 @@ function Import-VM {
             if ((Get-RowTable $connection VirtualMachine)[$name]) { $name += " ($($id.Remove(8).ToUpperInvariant()))" }
             $body = @{
                 name = $name; memory_bytes = $export.Memory; owner = $node.Name
-                modelled = $true; no_disk = $true; switch = $export.VirtualSwitch
+                modelled = $true; unclustered = $true; no_disk = $true; switch = $export.VirtualSwitch
             }
-            if (-not (Test-Setting $connection ClusterNewVms)) { $body.unclustered = $true }
             Invoke-AsHyperV { Invoke-Task $connection POST vms ($body + @{ id = $id }) }
             $machine = Find-ClusterObject $connection VirtualMachine $name
             Invoke-OrUndo {

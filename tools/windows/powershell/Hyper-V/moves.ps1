@@ -19,13 +19,20 @@ function Get-DiskMove([object] $Machine, [Collections.IDictionary] $Bound) {
     $moves
 }
 
-# A move to another shared volume is a storage migration, which takes time. The files then get their paths at once.
+# A move to another shared volume is a storage migration, which takes time. Only the files that are named move.
 function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
     $moves, $whole = (Get-DiskMove $Machine $Bound), (ConvertTo-WindowsPath $Bound['DestinationStoragePath'])
     $folder = $whole ? $whole : (ConvertTo-WindowsPath $Bound['VirtualMachinePath'])
+    # These folders follow the configuration unless they are set.
+    $others = @{
+        SnapshotFileLocation = $whole ? '' : $Bound['SnapshotFilePath'] ?? ($folder ? $Machine.SnapshotFileLocation : $null)
+        SmartPagingFilePath = $whole ? '' : $Bound['SmartPagingFilePath'] ?? ($folder ? $Machine.SmartPagingFilePath : $null)
+    }
     if ($folder -match "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)\\?(.*)") {
         $volume, $below = $Matches[1, 2]
-        if ($volume -ne (Get-Row $Machine).volume) { Invoke-Verb $Machine vms move-storage @{ to = $volume } }
+        if ($volume -ne (Get-Row $Machine).volume) {
+            Invoke-Verb $Machine vms move-storage @{ to = $volume; keep_disks = -not $whole }
+        }
         if ($whole -and -not $below) {  # If only a volume is given, the files keep their folders.
             $moves, $folder = @{}, ($Machine.Path -like "$($Constants.VolumesRoot)\$volume\*" ? '' : $folder)
         }
@@ -41,10 +48,6 @@ function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
         if ($to -and $from -ne $to) {
             Invoke-AsHyperV { Invoke-Task (Get-Origin $Machine).Connection POST disks, $from, set @{ to = $to } }
         }
-    }
-    $others = @{
-        SnapshotFileLocation = $whole ? '' : $Bound['SnapshotFilePath']
-        SmartPagingFilePath = $whole ? '' : $Bound['SmartPagingFilePath']
     }
     Invoke-Hardware $Machine set (@{ folder = $folder } + (Get-PassiveField $Machine VirtualMachine $others))
 }
@@ -98,7 +101,6 @@ function Move-VM {
             if ($PSCmdlet.MyInvocation.BoundParameters.Keys -match 'Path$|^Vhds$') {
                 Move-Storage $machine $PSCmdlet.MyInvocation.BoundParameters
             }
-            else { Write-MoveWarning $PSCmdlet $machine }
             if ($Passthru) { $machine }
         }
     }

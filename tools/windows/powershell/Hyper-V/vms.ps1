@@ -59,13 +59,11 @@ function New-VM {
         if (-not (Confirm-Change $PSCmdlet $Name)) { return }
         $body = @{
             name = $Name; memory_bytes = $MemoryStartupBytes
-            owner = $node.Name; modelled = $true; no_disk = [bool] $NoVHD
+            owner = $node.Name; modelled = $true; unclustered = $true; no_disk = -not "$VHDPath$NewVHDPath"
         }
         $body += Get-Body $PSCmdlet @{ Generation = 'generation'; SwitchName = 'switch' }
-        if ((Get-PropertyValue $connection cluster Profile) -ne 'fast') {  # These are the defaults of Windows.
-            $body.generation, $body.no_disk = ($body['generation'] ?? 1), -not "$VHDPath$NewVHDPath"
-            if (-not $Version) { $Version = [version] (Get-Row (Get-Related $node VMHost)).default_vm_version }
-        }
+        $body['generation'] ??= 1
+        if (-not $Version) { $Version = [version] (Get-Row (Get-Related $node VMHost)).default_vm_version }
         if ($Path) { $body.folder = "$((ConvertTo-NewFilePath $Path).TrimEnd('\'))\$Name" }
         elseif ($folder = Get-Setting $node VirtualMachinePath) { $body.folder = $folder }
         if ($VHDPath) { $body.disk = ConvertTo-WindowsPath $VHDPath }
@@ -74,11 +72,10 @@ function New-VM {
             $body.disk = "$($folder.TrimEnd('\'))\$($body.disk)"
         }
         if ($NewVHDPath) { $body.disk_size_bytes = $NewVHDSizeBytes }
-        if (-not (Test-Setting $connection ClusterNewVms)) { $body.unclustered = $true }
         Invoke-AsHyperV { Invoke-Task $connection POST vms $body }
         $machine = Find-ClusterObject $connection VirtualMachine $Name
         Invoke-OrUndo {
-            if ($Version) { Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}' }
+            Set-Setting $machine ConfigurationVersion $Version.Major 'vm/{0}'
             if ($body['generation'] -eq 1) {
                 Invoke-Hardware $machine add-drive @{ dvd = $true; number = 1; location = 0 }
             }

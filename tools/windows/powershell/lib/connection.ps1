@@ -58,7 +58,6 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         Directory = ''; Processes = ''  # of a local cluster; the text that Endpoints was made of
         Endpoints = @(); First = 0      # the one that answered last is asked first
         Cache     = @{}; Members = @{}  # of Read-Table and New-Member
-        Settings  = @{}                 # of Test-Setting
         WithoutService = @()            # Test-Formed lists the computers that are on, but whose service is stopped.
         Model     = $null               # of Get-ModelProperty
         VmObjects = @{}                 # GUID -> a weak table of the objects of that VM

@@ -58,9 +58,7 @@ function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Re
         Message = $Refusal.Message; Detail = ''; Next = $Refusal.Data['Next']
     }
     $ErrorLogs = Get-ErrorLog $Cmdlet
-    if ($command.ModuleName -in 'FailoverClusters', 'Hyper-V' -and (Test-WindowsErrorRecord $Cmdlet $Refusal $Target)) {
-        Set-WindowsErrorForm $form $command $Refusal $Target
-    }
+    if ($command.ModuleName -in 'FailoverClusters', 'Hyper-V') { Set-WindowsErrorForm $form $command $Refusal $Target }
     $exception = $type::new($form.Message)
     $exception.HResult = $form.HResult
     $record = [Management.Automation.ErrorRecord]::new($exception, $form.Id, $form.Category, $Target)
@@ -81,11 +79,6 @@ function Write-Record([Management.Automation.PSCmdlet] $Cmdlet, [Management.Auto
 function Write-Caution([Management.Automation.PSCmdlet] $Cmdlet, [string] $Text) {
     $WarningPreference = $Cmdlet.GetVariableValue('WarningPreference')
     $Cmdlet.WriteWarning($Text)
-}
-
-# Warns if Windows would not have moved this VM or group.
-function Write-MoveWarning([Management.Automation.PSCmdlet] $Cmdlet, [object] $Moved) {
-    if ($warning = (Get-Origin $Moved).Row['move_warning']) { Write-Caution $Cmdlet $warning }
 }
 
 # -WhatIf and -Confirm; with -Ask also the question that -Force spares.

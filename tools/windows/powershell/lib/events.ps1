@@ -22,13 +22,9 @@ function Read-StartTime([hashtable] $Connection) {
     while ($page -and $page[-1].number -gt $known.Number) {
         $known.Oldest ??= $page[0].time
         foreach ($row in $page) {
-            if ($row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and
-                $row.from.name -in 'TurningOn', 'Restoring') {
-                $known.Of[$row.vm] = $row.time
-            }
-            elseif ($row.kind -eq 'migrated' -and (Test-Setting $Connection MigrateLikeWindows)) {
-                $known.Of[$row.vm] = $row.time
-            }
+            $hasStarted = $row.kind -eq 'vm-state' -and $row.to.name -eq 'Running' -and
+                $row.from.name -in 'TurningOn', 'Restoring'
+            if ($hasStarted -or $row.kind -eq 'migrated') { $known.Of[$row.vm] = $row.time }
         }
         $known.Number, $known.Time = $page[-1].number, $page[-1].time
         $page = @(Invoke-Api $Connection GET events -Query @{ since = $known.Number })

@@ -30,19 +30,11 @@ function Resolve-ComputerName([hashtable] $Connection, [psobject] $Computer) {
 
 # Returns the answer of GET /v1/computers, which needs no quorum.
 function Read-Computer([hashtable] $Connection, [switch] $WithNodes) {
-    $answer = Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{})
-    $Connection.Settings = $answer.settings
-    $answer
+    Invoke-Api $Connection GET computers -Query ($WithNodes ? @{ nodes = 'true' } : @{})
 }
 
 function Get-ComputerTable([hashtable] $Connection) {
     Read-Table $Connection computers { (Read-Computer $Connection -WithNodes).computers }
-}
-
-# Returns whether a switch of the preset --realistic is 1. While no node answers, its last known value counts.
-function Test-Setting([hashtable] $Connection, [string] $Name) {
-    $null = Invoke-UnlessUnserved { Get-ComputerTable $Connection }
-    [bool] $Connection.Settings[$Name]
 }
 
 # Returns nothing if no node can serve the block's request.

@@ -39,7 +39,7 @@ function Build-Member([hashtable] $Connection, [string] $KindName, [Collections.
     foreach ($member in (Get-ModelMember $Connection $KindName).GetEnumerator()) {
         if ($member.Key -in $taken) { continue }
         $taken += $member.Key
-        $member.Value[0] = Format-WindowsGetter $Connection "$KindName.$($member.Key)" $member.Value[0]
+        $member.Value[0] = Format-WindowsGetter "$KindName.$($member.Key)" $member.Value[0]
         $getter, $setter = $member.Value.ForEach({ $module.NewBoundScriptBlock([scriptblock]::Create($_)) })
         [psscriptproperty]::new($member.Key, $getter, $setter)
     }
@@ -48,7 +48,7 @@ function Build-Member([hashtable] $Connection, [string] $KindName, [Collections.
         if ($name -notmatch '^\w+\z' -or $name -in $taken + $StoredProperties -or $Table[$name]['private_name']) {
             continue
         }
-        $getter = Format-WindowsGetter $Connection "$KindName.$name" "Get-Setting `$this '$name'"
+        $getter = Format-WindowsGetter "$KindName.$name" "Get-Setting `$this '$name'"
         [psscriptproperty]::new($name, $module.NewBoundScriptBlock([scriptblock]::Create($getter)),
             $module.NewBoundScriptBlock(
                 [scriptblock]::Create("param([object] `$value) Set-Setting `$this '$name' `$value")))
@@ -92,7 +92,7 @@ function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] 
         $properties.Add([Management.Automation.PSVariableProperty]::new($variable), $true)
     }
     $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row; Entry = $Entry })
-    if ($Views["Failsim.View.$Kind"]) { Add-ReleaseView $Connection $object $Kind $Row }
+    if ($Kind -eq 'ClusterNode') { Add-NodeView $object $Row }
     if ($Kind -eq 'VirtualMachine') {
         $Connection.VmObjects[$Row.vm_id] ??= $Origins.GetType()::new()
         $Connection.VmObjects[$Row.vm_id].Add($object, $null)

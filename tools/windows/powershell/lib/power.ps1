@@ -17,20 +17,6 @@ function Invoke-NodeVerb([hashtable] $Connection, [string] $Verb, [string] $Name
     if ($isForNode) { Invoke-Launcher $Connection $words } else { Invoke-PowerCommand $Connection $words }
 }
 
-# These two return the options of the command line that the cluster's settings ask for.
-function Get-ServiceOption([hashtable] $Connection) {
-    , [string[]] @(if (Test-Setting $Connection SeparateClusterService) { '--service' })
-}
-
-function Get-QuorumOption([hashtable] $Connection) {
-    , [string[]] @(if (-not (Test-Setting $Connection ShutdownProtectsQuorum)) { '--force' })
-}
-
-# Returns at once.
-function Request-Shutdown([object] $Node, [string[]] $Options, [switch] $Restart) {
-    Invoke-NodeVerb (Get-ConnectionOf $Node) ($Restart ? 'restart' : 'stop') $Node ($Options + '--delay', '1s')
-}
-
 # Returns when the others know that the node has left, or have no quorum.
 function Stop-Node([object] $Node, [string[]] $Options = @()) {
     $connection = Get-ConnectionOf $Node
@@ -43,7 +29,7 @@ function Stop-Node([object] $Node, [string[]] $Options = @()) {
 }
 
 # Restarts the computer, and returns when its node is Up.
-function Restart-Node([object] $Node, [string[]] $Options = @()) {
-    Stop-Node $Node $Options
+function Restart-Node([object] $Node) {
+    Stop-Node $Node
     Invoke-NodeVerb (Get-ConnectionOf $Node) start $Node
 }

@@ -1,4 +1,4 @@
-# The types and default tables that objects have if the cluster property ValuesLikeWindows is 1.
+# The types and default tables that objects have on Windows.
 
 # Each entry maps a kind and a member to the member's type. An enumeration also has its values.
 $WindowsTypes = @{
@@ -31,23 +31,15 @@ $WindowsTypes = @{
 }
 foreach ($declared in $WindowsTypes.get_Values()) { if ($declared['Values']) { Add-Enum $Clustering @declared } }
 
-# The property is fixed when the cluster is created, so one answer serves the whole connection.
-function Test-WindowsValue([hashtable] $Connection) {
-    $Connection.Settings.Count ? [bool] $Connection.Settings['ValuesLikeWindows'] :
-        (Test-Setting $Connection ValuesLikeWindows)
-}
-
 # Returns the text of a getter whose result has the type that the member has on Windows.
-function Format-WindowsGetter([hashtable] $Connection, [string] $Member, [string] $Getter) {
+function Format-WindowsGetter([string] $Member, [string] $Getter) {
     $type = $WindowsTypes[$Member]
-    if (-not $type -or -not (Test-WindowsValue $Connection)) { return $Getter }
+    if (-not $type) { return $Getter }
     "[$($type['Values'] ? "$Clustering." : '')$($type.Name)] ($Getter)"
 }
 
-# One process can use clusters of several releases, so an object's last type name selects its table in views.ps1.
-function Add-ReleaseView([hashtable] $Connection, [object] $Object, [string] $Kind, [hashtable] $Row) {
+# One process can use clusters of several releases, so a node's last type name selects its table in views.ps1.
+function Add-NodeView([object] $Node, [hashtable] $Row) {
     $buildOf2019 = 17763
-    $isOlderNode = $Kind -eq 'ClusterNode' -and $Row['build_number'] -lt $buildOf2019
-    $view = -not $isOlderNode -and (Test-WindowsValue $Connection) ? 'WindowsView' : 'View'
-    $Object.PSObject.TypeNames.Add("Failsim.$view.$Kind")
+    $Node.PSObject.TypeNames.Add("Failsim.$($Row['build_number'] -lt $buildOf2019 ? 'OlderView' : 'View').ClusterNode")
 }

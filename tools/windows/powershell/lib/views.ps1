@@ -57,14 +57,12 @@ $Views = @{
     'Failsim.Feature'                     = 'DisplayName', 'Name', 'InstallState'
     'Failsim.Service'                     = 'Status', 'Name', 'DisplayName'
     'Failsim.Event'                       = 'TimeCreated', 'Id', 'LevelDisplayName', 'Message'
+    "$Clustering.ClusterQuorumSettings"   = 'Cluster', 'QuorumResource'
+    "$Clustering.ClusterSharedVolume"     = 'Name', 'State', 'Node=OwnerNode'
 
-    # Add-ReleaseView chooses one of each pair.
-    'Failsim.View.ClusterNode'                  = 'Name', 'ID', 'State'
-    'Failsim.WindowsView.ClusterNode'           = 'Name', 'State', 'Type'
-    'Failsim.View.ClusterQuorumSettings'        = 'Cluster', 'QuorumResource', 'QuorumType'
-    'Failsim.WindowsView.ClusterQuorumSettings' = 'Cluster', 'QuorumResource'
-    'Failsim.View.ClusterSharedVolume'          = 'Name', 'State', 'OwnerNode'
-    'Failsim.WindowsView.ClusterSharedVolume'   = 'Name', 'State', 'Node=OwnerNode'
+    # Add-NodeView chooses one of these.
+    'Failsim.OlderView.ClusterNode'       = 'Name', 'ID', 'State'
+    'Failsim.View.ClusterNode'            = 'Name', 'State', 'Type'
 }
 
 # Without the fraction of a second, a table of VMs can fit in 80 columns.

@@ -1,22 +1,7 @@
-# Gives an error the form that Windows has for it, if the cluster property WindowsErrorRecords is 1. Only Write-Refusal
-# calls this, so the modules' own handlers see the same refusals in both settings.
+# Gives an error the form that Windows has for it. Only Write-Refusal calls this, so the modules' own handlers see the
+# cause of a refusal.
 
 $WindowsErrors = $null  # The table is read at the first such error.
-
-# Asks the cmdlet's cluster or, if that does not exist, the script's own. While no node answers, the last known value
-# counts.
-function Test-WindowsErrorRecord([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Refusal, [object] $Target) {
-    $bound, $id = $Cmdlet.MyInvocation.BoundParameters, $Refusal.Data['Id']
-    $parameter = $Cmdlet.MyInvocation.MyCommand.Name -eq 'Get-Cluster' ? 'Name' : 'Cluster'
-    $origin = (Get-Origin $Target) ?? (Get-Origin $bound['InputObject'])
-    $connection = ${origin}?.Connection
-    try {
-        $connection ??= Get-ConnectionOf $null ($id -eq 'ClusterNotFound' ? $null : $bound[$parameter])
-        if ($id -notin 'ERROR_TIMEOUT', 'ERROR_NOT_READY') { $null = Read-Computer $connection }
-    }
-    catch [ApplicationException] { Clear-Refusal $_.Exception }  # The caller reports the first error instead.
-    $connection -and $connection.Settings['WindowsErrorRecords']
-}
 
 # These two return the members of the form that differ on Windows, or nothing if the refusal is right as it is.
 function Get-ClusterErrorForm([string] $Command, [Exception] $Refusal, [object] $Target) {

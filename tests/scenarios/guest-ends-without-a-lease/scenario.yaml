@@ -5,12 +5,12 @@ vms:
 steps:
   - expect: vm(web).executing
     within: 5s
-  - fault: link-cut all<->all class=control for=6s
+  - fault: link-cut all<->all class=control for=8s
   - expect: not vm(web).executing
-    within: 3s
+    within: 4s
   - hold: not vm(web).executing
     for: 2s
-  - expect: vm(web).executes_on == node-1 and vm(web).boot == 1
+  - expect: vm(web).executes_on == node-1 and vm(web).boot == 2
     within: 20s
-  - hold: vm(web).owner == node-1 and vm(web).boot == 1
+  - hold: vm(web).owner == node-1 and vm(web).boot == 2
     for: 2s
