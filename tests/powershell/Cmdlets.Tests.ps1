@@ -10,21 +10,22 @@ Describe 'Cmdlets' {
         @{ Call = { Get-ClusterGroup web | Get-VM -ComputerName node-2 }; Id = 'InvalidParameter,*' }
         @{ Call = { Get-VMSnapshot none }; Id = 'InvalidParameter,*' }
         @{ Call = { Get-VHD -Path a.vhdx }; Id = 'ObjectNotFound,*.GetVHD' }
-        @{ Call = { New-VHD a.vhdx 11TB -Fixed }; Id = 'ERROR_DISK_FULL,*' }
+        @{ Call = { New-VHD a.vhdx 11TB -Fixed }; Id = 'OperationFailed,*.NewVhd'; Cause = 'ERROR_DISK_FULL' }
         @{ Call = { Set-VM web -MemoryStartupBytes 1GB }; Id = 'InvalidState,*.SetVM' }
         @{ Call = { Set-VM web -DynamicMemory }; Id = 'InvalidState,*.SetVM' }
         @{ Call = { Add-VMNetworkAdapter web -StaticMacAddress 12 }; Id = 'InvalidParameter,*' }
         @{ Call = { Remove-VMHardDiskDrive web }; Id = 'InvalidParameter,*' }
         @{ Call = { Restore-VMSnapshot none web }; Id = 'InvalidParameter,*' }
-        @{ Call = { Resume-ClusterNode node-1 }; Id = 'ERROR_CLUSTER_NODE_NOT_PAUSED,*' }
-        @{ Call = { Start-ClusterNode '--help' }; Id = 'ERROR_CLUSTER_NODE_NOT_FOUND,*' }
+        @{ Call = { Resume-ClusterNode node-1 }; Id = 'Resume-ClusterNode,*'; Cause = 'ERROR_*_NODE_NOT_PAUSED' }
+        @{ Call = { Start-ClusterNode '--help' }; Id = 'ClusterObjectNotFound,*'; Cause = 'ERROR_*_NODE_NOT_FOUND' }
         @{ Call = { Stop-ClusterGroup }; Id = 'PSArgument,*' }
         @{ Call = { Get-Cluster | Stop-ClusterGroup }; Id = 'PSArgument,*' }
         @{ Call = { Stop-ClusterGroup -InputObject $null }; Id = 'ClusterObjectNotFound,*' }
         @{ Call = { Stop-ClusterNode -Name $null }; Id = 'ClusterObjectNotFound,*' }
         @{ Call = { Remove-ClusterGroup shop -RemoveResources }; Id = 'NotConfirmed,*' }
-        @{ Call = { Remove-ClusterGroup web -Force }; Id = 'ERROR_DIR_NOT_EMPTY,*' }
-        @{ Call = { Set-ClusterResourceDependency site '[disk] or [site]' }; Id = 'ERROR_CIRCULAR_DEPENDENCY,*' }
+        @{ Call = { Remove-ClusterGroup web -Force }; Id = 'Remove-ClusterGroup,*'; Cause = 'ERROR_DIR_NOT_EMPTY' }
+        @{ Call = { Set-ClusterResourceDependency site '[disk] or [site]' }
+            Id = 'Set-ClusterResourceDependency,*'; Cause = 'ERROR_CIRCULAR_DEPENDENCY' }
         @{ Call = { New-VMSwitch 'a;b' }; Id = 'InvalidParameter,*' }
         @{ Call = { Remove-ClusterFaultDomain -Id none }; Id = 'ClusterObjectNotFound,*' }
         @{ Call = { Get-ClusterParameter }; Id = 'PSArgument,*' }
@@ -36,6 +37,7 @@ Describe 'Cmdlets' {
         $written = @(& $Call 2>&1)
         $written | Should -HaveCount 1
         $written[0].FullyQualifiedErrorId | Should -BeLike $Id
+        if ($_['Cause']) { $written[0].ErrorDetails.RecommendedAction | Should -BeLike "${Cause}: *" }
         $global:Error.Count | Should -Be 1
     }
 
@@ -207,10 +209,12 @@ Describe 'Cmdlets' {
         Wait-Until { $web.ComputerName -in 'node-2', 'node-3' -and $web.State -eq 'Running' }
         Failsim\Test-Connection node-1, node-2 -Quiet | Should -Be $false, $true
         { Get-VM -ErrorAction Stop } | Should -Throw -ErrorId 'ComputerDown,*'
-        Invoke-Failsim node kill node-2
+        Get-Service ClusSvc -ComputerName node-2 | Stop-Service -ErrorAction Stop
         { Get-ClusterNode -ErrorAction Stop } | Should -Throw 'The cluster service is not running.*'
-        (Get-Service ClusSvc).Status | Should -Be 'Stopped'
-        (Start-ClusterNode node-1, node-2).State | Should -Be 'Up', 'Up'
+        (Get-Service ClusSvc -ComputerName node-3).Status | Should -Be 'Stopped'
+        { Start-ClusterNode node-1 -ErrorAction Stop } | Should -Throw '*does not answer*'
+        (Start-ClusterNode node-2).State | Should -BeIn 'Joining', 'Up'
+        Invoke-Failsim node start node-1
         Wait-Until { @(Get-ClusterGroup | Where-Object State -eq Online).Count -eq 4 }
     }
 }

@@ -195,9 +195,11 @@ Describe 'Computer' {
         Test-NetConnection node-3 HTTP -InformationLevel Quiet -WarningAction Ignore | Should -BeFalse
         (Test-WSMan node-3).ProductVendor | Should -Be 'failsim'
         Stop-Computer node-3
+        Wait-Until { -not (Test-Connection node-3 -Quiet) }
         (Test-NetConnection node-3 -WarningAction Ignore).PingSucceeded | Should -BeFalse
         { Test-WSMan node-3 } | Should -Throw -ErrorId 'ComputerDown,*'
-        $null = Start-ClusterNode node-3
+        $null = Invoke-Failsim node start node-3
+        Wait-Until { Test-Connection node-3 -Quiet }
         Get-BootTime node-3 | Should -BeGreaterThan $third
         Get-BootTime node-2 | Should -Be $second
     }

@@ -32,7 +32,7 @@ Describe 'Connection' {
         $env:FAILSIM_ADDRESS, $env:FAILSIM_TOKEN_FILE = "https://$address", "$far/../lab/token"
         { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'UntrustedCertificate,*'
         $env:FAILSIM_CERTIFICATE = "$far/certificate.pem"
-        { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'ERROR_ACCESS_DENIED,*'
+        { Get-Cluster -ErrorAction Stop } | Should -Throw '*Access is denied' -ErrorId 'Get-Cluster,*'
         $env:FAILSIM_TOKEN_FILE = "$far/token"
         (Add-ClusterGroup remote).Cluster.Name | Should -Be 'far'
         { Stop-ClusterNode node-1 -ErrorAction Stop } | Should -Throw '*only on the machine that runs the cluster*'

@@ -6,8 +6,14 @@ Describe 'Hardware' {
         $ErrorActionPreference = 'Stop'
         $volume = 'C:\ClusterStorage\Volume1'
     }
-    BeforeEach { $vm = New-VM new 16MB }
+    BeforeEach { $vm = New-LabVM new }
     AfterEach { $vm | Stop-VM -TurnOff -Passthru -WarningAction Ignore | Remove-VM -Force }
+
+    It 'creates a VM of generation 1 that has no disk and is not clustered' {
+        $bare = New-VM bare 16MB
+        try { $bare.Generation, $bare.HardDrives.Count, $bare.IsClustered | Should -Be 1, 0, $false }
+        finally { $bare | Remove-VM -Force }
+    }
 
     It 'keeps settings in the cluster' {
         "$($vm.ProcessorCount) $($vm.Generation) $($vm.Path)" | Should -Be "1 2 $volume\new"
@@ -45,6 +51,20 @@ Describe 'Hardware' {
         $vm.State | Should -Be Off
         Move-VMStorage new $volume
         Invoke-Failsim volume remove fast | Out-Null
+    }
+
+    It 'moves only the configuration with -VirtualMachinePath' {
+        $null = Invoke-Failsim volume add spare
+        $others = $vm.SnapshotFileLocation, $vm.SmartPagingFilePath, $vm.HardDrives.Path
+        $others | Should -Be "$volume\new", "$volume\new", "$volume\new\new.vhdx"
+        foreach ($folder in "$volume\other", 'C:\ClusterStorage\spare\new', "$volume\new") {
+            Move-VMStorage new -VirtualMachinePath $folder
+            $vm.Path | Should -Be $folder
+            $vm.SnapshotFileLocation, $vm.SmartPagingFilePath, $vm.HardDrives.Path | Should -Be $others
+        }
+        $null = Invoke-Failsim volume remove spare
+        $vm.HardDrives | Remove-VMHardDiskDrive
+        $null = Invoke-Failsim disk delete $others[-1]
     }
 
     It 'counts the time since the start, and changes no processors meanwhile' {
@@ -86,7 +106,7 @@ Describe 'Hardware' {
         $other.HardDrives.ForEach({ "$($_.ControllerType) $($_.ControllerLocation)" }) | Should -Be 'IDE 0', 'SCSI 3'
         (Get-VHD -VMId $other.Id).ForEach({ "$($_.VhdFormat) $($_.VhdType) $($_.Size / 1GB) $($_.Attached)" }) |
             Should -Be 'VHD Dynamic 1 True', 'VHDX Fixed 5 True'
-        { New-VHD $data.Path.ToUpper() 1GB } | Should -Throw -ErrorId 'ERROR_FILE_EXISTS,*'
+        { New-VHD $data.Path.ToUpper() 1GB } | Should -Throw '*(0x80070050)' -ErrorId 'OperationFailed,*'
         { Add-VMHardDiskDrive other SCSI 0 3 x.vhdx } | Should -Throw '*location*'
         { Get-VMFirmware other } | Should -Throw '*generation 1*'
         $child = New-VHD child.vhdx -ParentPath "$volume\new\new.vhdx"

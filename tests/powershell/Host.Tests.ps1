@@ -278,8 +278,10 @@ $service = [wmi] (Get-WmiObject Win32_Service -Filter "Name = 'W32Time'" -Comput
 $jobs = (Start-Job { (Get-ClusterNode node-1).Name }), (Start-ThreadJob { (Get-ClusterNode node-2).Name })
 (Get-ClusterNode node-3).Name, ($jobs | Receive-Job -Wait) | % { $_ } | sort
 '@ } }
-        @{ Case = 'a stop and a start of a node'; Out = 'Down|Up|'
-            Job = @{ script = '"$((Stop-ClusterNode node-3).State)"; "$((Start-ClusterNode node-3).State)"' } }
+        @{ Case = 'a stop and a start of a node'; Out = 'Down|Up|'; Job = @{ script = @'
+"$((Stop-ClusterNode node-3).State)"; $node = Start-ClusterNode node-3
+while ($node.State -eq 'Joining') { Start-Sleep -Milliseconds 200 }; "$($node.State)"
+'@ } }
     ) {
         $outcome = Send-Job $gateway $Job
         $outcome.stderr.Replace("`r`n", '|') | Should -BeLike "$($_['Err'])"
@@ -433,6 +435,6 @@ foreach ($call in { Get-ClusterNode }, { Get-ADUser }, { gwmi Win32_Fan -ea Stop
     It 'passes a refusal of the gateway on' {
         $gateway.MayWrite = $false
         (Send-Job $gateway @{ script = 'Stop-VM web' }).stderr |
-            Should -BeLike '*PermissionDenied*ERROR_ACCESS_DENIED,*'
+            Should -BeLike '*PermissionDenied*: AccessDenied,*'
     }
 }

@@ -34,7 +34,8 @@ $Cases = @(
     @{
         State = 'an isolated node'; Cause = 'Its node node-2 is isolated'
         Steps = 'fault inject isolate node-2 --for 1h', 'wait node(node-2).state==Down'
-        Problems = 'node|node-2|node-isolated|Isolated', 'vm|web|vm-unmonitored|unmonitored'
+        Problems = 'node|node-2|node-isolated|Isolated', 'vm|web|vm-unmonitored|unmonitored',
+        'vm|web|vm-paused-on-storage|waiting for storage'
     }
     @{
         State = 'a failed network adapter'; Cause = 'It reaches no other node'
@@ -110,7 +111,9 @@ Describe 'Every view' {
             foreach ($list in $one.Kind -eq 'vm' ? 'vm', 'group' : $one.Kind) {
                 Read-Text $list list $one.Name --state $one.Label | Should -BeLike "*$($problem.cause)*"
             }
-            if ($problem.group) { Read-Text explain group $problem.group | Should -BeLike "$($problem.summary)*" }
+            if (-not $problem.group) { continue }
+            $summaries = $status.problems.Where({ $_.group -eq $problem.group }).summary
+            Read-Text explain group $problem.group | Should -BeLike "$($summaries -join '*')*"
         }
         if (-not $status.quorum) { return }
 

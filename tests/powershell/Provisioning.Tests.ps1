@@ -3,7 +3,8 @@ Describe 'Provisioning' {
     BeforeAll {
         Restore-Lab
         $ErrorActionPreference = 'Stop'
-        $vm = New-VM made -MemoryStartupBytes 16MB -BootDevice CD
+        $vm = New-VM made -MemoryStartupBytes 16MB -Generation 2 -NewVHDPath made.vhdx -BootDevice CD
+        $null = $vm | Add-ClusterVirtualMachineRole
     }
     AfterAll { Remove-VM made -Force -ComputerName (Get-ClusterGroup made).OwnerNode }
 
@@ -46,7 +47,7 @@ Describe 'Provisioning' {
     }
 
     It 'has a BIOS, a DVD drive and ports in generation 1' {
-        $first = New-VM first 16MB -Generation 1 -BootDevice VHD
+        $first = New-VM first 16MB -NewVHDPath first.vhdx -BootDevice VHD
         "$((Get-VMBios first).StartupOrder) $($first.DVDDrives.ControllerNumber)" |
             Should -Be 'IDE CD LegacyNetworkAdapter Floppy 1'
         (Set-VMBios first -EnableNumLock -Passthru).NumLockEnabled | Should -BeTrue
@@ -77,7 +78,7 @@ Describe 'Provisioning' {
     }
 
     It 'moves the files of a VM to the given folders, and merges disks' {
-        $root, $moved = 'C:\ClusterStorage\Volume1', (New-VM moved 16MB)
+        $root, $moved = 'C:\ClusterStorage\Volume1', (New-LabVM moved)
         Move-VMStorage moved $root\new
         $moved.Path, $moved.HardDrives.Path | Should -Be $root\new, "$root\new\Virtual Hard Disks\moved.vhdx"
         Move-VMStorage moved -Vhds @{ SourceFilePath = $moved.HardDrives.Path; DestinationFilePath = "$root\base.vhdx" }
@@ -410,7 +411,7 @@ Describe 'Security, replication and metering of a VM' {
     BeforeAll {
         Restore-Lab
         $ErrorActionPreference = 'Stop'
-        $null = New-VM guarded 16MB
+        $null = New-VM guarded 16MB -Generation 2
     }
     AfterAll { Remove-VM guarded -Force }
 

@@ -1,9 +1,9 @@
-# What --realistic changes for scripts. The clock is paused, so time passes only while a command waits.
-Describe 'A realistic cluster' {
+# What scripts see with the times of Windows. The clock is paused, so time passes only while a command waits.
+Describe 'A cluster with the times of Windows' {
     BeforeAll {
         $ErrorActionPreference = 'Stop'
         $env:FAILSIM_CLUSTER = 'realistic'
-        failsim --output json up --on virtual --detach --realistic --set DynamicQuorum=0 | Out-Null
+        failsim --output json up --on virtual --detach --profile 2025 --set DynamicQuorum=0 | Out-Null
         Invoke-Failsim time pause | Out-Null
         function Wait-Condition([string] $Condition) { Invoke-Failsim wait $Condition --timeout 10m | Out-Null }
     }

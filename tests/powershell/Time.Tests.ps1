@@ -26,4 +26,15 @@ Describe 'The time of a virtual cluster' {
         Get-ClusterLog node-1 $TestDrive -TimeSpan 40 | Select-String vm-state | Should -Not -BeNullOrEmpty
         Get-WinEvent -FilterXPath '*[System[TimeCreated[timediff(@SystemTime) > 1200000]]]' | Should -Not -BeNullOrEmpty
     }
+
+    It 'passes while Move-VMStorage -Vhds copies a disk at the Speed of the slower volume' {
+        $null = Invoke-Failsim volume add slow
+        $null = Invoke-Failsim property set volume/slow Speed 100
+        $null = Invoke-Failsim time pause
+        $vm, $to = (Get-VM web), 'C:\ClusterStorage\slow\web.vhdx'
+        $folder, $before, $disk = $vm.Path, $vm.Uptime, (Get-VHD $vm.HardDrives.Path)
+        Move-VMStorage web -Vhds @{ SourceFilePath = $disk.Path; DestinationFilePath = $to }
+        $vm.Path, $vm.HardDrives.Path | Should -Be $folder, $to
+        [math]::Floor(($vm.Uptime - $before).TotalSeconds) | Should -Be ([math]::Floor($disk.FileSize / 100MB))
+    }
 }

@@ -33,6 +33,13 @@ function Start-Lab {
         Invoke-Failsim resource add site --group shop --depends-on disk)
 }
 
+# Returns a new clustered VM of generation 2 on node-1. It is off, and has a disk of its own.
+function New-LabVM([string] $Name) {
+    $null = Invoke-Failsim vm create $Name --modelled --memory 16MiB --owner node-1
+    (Get-Cluster).Description = ''  # A write ends the cached reads.
+    Get-VM $Name
+}
+
 # Puts nodes and groups back; a test that changes a property puts it back itself.
 function Restore-Lab {
     $null = Invoke-Failsim time show  # `node list` by itself may lag behind a write

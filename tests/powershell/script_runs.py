@@ -190,6 +190,12 @@ class Quick(ScriptTest):
         summary = self.failsim("fault sweep", unsent, "--only", "start/HV02:node-dead").stdout
         self.assertIn("1  may not have done its job", summary)
 
+    def test_updating_run_outlasts_the_restarts_of_windows(self):
+        script = "(Invoke-CauRun -Force -MaxRetriesPerNode 0 -ErrorAction Stop).Status -join ' '"
+        run = self.result("run", script, "--set", "AvailableUpdates=KB1")
+        self.assertEqual((run["verdict"], run["output"].split()), ("pass", ["Succeeded"] * 3), run)
+        self.assertGreater(run["duration_ms"], 3 * 180_000)
+
     def test_missing_powershell_is_reported_with_its_installation(self):
         ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
         self.assertIn("failsim powershell install", ended.stderr)
@@ -293,7 +299,8 @@ class Deep(ScriptTest):
         self.assertLess(run["duration_ms"], 60_000)
 
     def test_startup_task_runs_on_real_processes(self):
-        run = self.result("run", CONTINUES.replace("DELAY", "PT2S"), "--run-on", "HV03", "--on", "processes")
+        run = self.result("run", CONTINUES.replace("DELAY", "PT2S"), "--run-on", "HV03", "--on", "processes",
+                          "--set", "RebootTime=10000")
         self.assertEqual((run["outcome"], run["exit"]), ("done", 0), run)
 
     def test_startup_task_beside_the_script_gives_no_verdict(self):

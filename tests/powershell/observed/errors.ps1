@@ -113,16 +113,14 @@ Context 'Errors on a cluster whose first two nodes are nearly full' -Tag Quick {
         ) { $parts[$Part] | Should -BeLikeExactly $Like }
     }
 
-    Context 'The property WindowsErrorRecords' {
-        It 'selects the ID of <Block>' -ForEach @(
+    Context 'The ID of Windows' {
+        It 'replaces the cause of <Block>, which the recommendation keeps' -ForEach @(
             @{ Block = { Resume-ClusterNode }; Ids = 'ERROR_CLUSTER_NODE_NOT_PAUSED', 'Resume-ClusterNode' }
             @{ Block = { Save-VM spare }; Ids = 'VM_E_VM_NOT_RUNNING', 'InvalidState' }
             @{ Block = { Get-Cluster elsewhere }; Ids = 'ClusterNotFound', 'ClusterRpcConnection' }
         ) {
-            foreach ($value in 0, 1) {
-                Invoke-Step property set cluster WindowsErrorRecords $value
-                (Get-ErrorPart $Block).ID | Should -BeExactly $Ids[$value]
-            }
+            $parts = Get-ErrorPart $Block
+            $parts.Cause.Split(':')[0], $parts.ID | Should -BeExactly $Ids
         }
     }
 
@@ -157,7 +155,7 @@ Context 'Errors on a cluster whose first two nodes are nearly full' -Tag Quick {
 
 Context 'Errors while a virtual disk is degraded' {
     BeforeAll {
-        Start-Case --nodes 4 --s2d
+        Start-Case --profile 2025 --nodes 4 --s2d
         Invoke-Step node kill node-4
         Assert-Condition 'volume(Volume1).health == Degraded' -Within 1m
     }

@@ -4,11 +4,11 @@ $ErrorActionPreference = 'Stop'
 
 $Cases = 0
 
-# Replaces the cluster of the previous case. The arguments are options of `failsim up`.
+# Replaces the cluster of the previous case. The arguments are options of `failsim up`, and name a profile.
 function Start-Case {
     Stop-Case
     $name = "case$((++$script:Cases))"
-    $text = failsim --cluster $name up --on virtual --detach --realistic @args 2>&1
+    $text = failsim --cluster $name up --on virtual --detach @args 2>&1
     if ($LASTEXITCODE) { throw "failsim up $args ended with ${LASTEXITCODE}: $text" }
     $env:FAILSIM_CLUSTER = $name
     Invoke-Step time pause

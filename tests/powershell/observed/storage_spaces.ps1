@@ -3,7 +3,7 @@
 # Source: the runbooks of a four-node Azure Local lab, ws2025-azure-local-demo-quickref.md.
 Context 'C16 A node with Storage Spaces Direct is drained and resumed' {
     BeforeAll {
-        Start-Case --nodes 4 --s2d
+        Start-Case --profile 2025 --nodes 4 --s2d
         Add-RunningVM web node-1
         $null = Suspend-ClusterNode node-1 -Drain -Wait
     }
@@ -36,7 +36,7 @@ Context 'C16 A node with Storage Spaces Direct is drained and resumed' {
 # Source: the same runbooks, node01-retired-nvme-recovery.md. There a drive was dead, and here a node is.
 Context 'C17 Maintenance begins while a virtual disk is degraded' {
     BeforeAll {
-        Start-Case --nodes 5 --s2d
+        Start-Case --profile 2025 --nodes 5 --s2d
         Invoke-Step node kill node-5
         Assert-Condition 'volume(Volume1).health == Degraded' -Within 1m
     }
@@ -57,7 +57,7 @@ Context 'C17 Maintenance begins while a virtual disk is degraded' {
 # Source: halvantic/hyperv-control-plane, agent/hyperv/powershell_cluster.go.
 Context 'C18 A drain takes the disks of the node out of service' {
     BeforeAll {
-        Start-Case --s2d
+        Start-Case --profile 2025 --s2d
         function Get-DiskStatus {
             Get-StorageScaleUnit node-2 | Get-PhysicalDisk |
                 ForEach-Object { "$($_.OperationalStatus), $($_.HealthStatus)" } | Select-Object -Unique

@@ -1,6 +1,6 @@
-# These tests are not published facts. They check ValuesLikeWindows in every profile, and that it can be turned off.
+# These tests are not published facts. They check the values that cmdlets and WMI show in every Windows profile.
 
-Context 'ValuesLikeWindows' {
+Context 'The values of a release' {
     It 'shows the versions of <Release> in cmdlets and WMI only' -ForEach @(
         @{ Release = '2012R2'; Level = 8; Version = 533888; Cache = 0; Resources = 2; Table = 'Name,ID,State' }
         @{ Release = '2016'; Level = 9; Version = 589832; Cache = 0; Resources = 4; Table = 'Name,ID,State' }
@@ -20,7 +20,7 @@ Context 'ValuesLikeWindows' {
     }
 
     It 'has enumerations that equal their numbers, and takes both forms' {
-        Start-Case
+        Start-Case --profile 2025
         $cluster = Get-Cluster
         $cluster.ResiliencyLevel -eq 2 -and $cluster.EnableSharedVolumes -eq 1 | Should -BeTrue
         foreach ($value in 1, 'AlwaysIsolate', ($cluster.ResiliencyLevel - 1)) {
@@ -35,7 +35,7 @@ Context 'ValuesLikeWindows' {
     }
 
     It 'takes the further core resources through a reset, an export and an import' {
-        Start-Case
+        Start-Case --profile 2025
         $name = 'Virtual Machine Cluster WMI'
         { Invoke-Step vm create 'cluster wmi' --modelled } | Should -Throw '*core resource*'
         Stop-ClusterResource $name | Get-ClusterParameter | Should -BeNullOrEmpty
@@ -46,15 +46,5 @@ Context 'ValuesLikeWindows' {
         Start-Case --import "$TestDrive/changed.yaml"
         (Get-ClusterResource $name).State | Should -Be Offline
         (failsim export) -notlike 'name:*' | Should -Be ((Get-Content "$TestDrive/changed.yaml") -notlike 'name:*')
-    }
-
-    It 'changes nothing while it is 0' {
-        Start-Case --set ValuesLikeWindows=0
-        Assert-Value (Get-Cluster) ClusterFunctionalLevel (Invoke-Failsim version).store_format
-        Assert-Value (Get-Cluster) ResiliencyLevel 2
-        Assert-Value (Get-ClusterResource 'Cluster Name') SeparateMonitor 0
-        Get-ClusterResource | Should -HaveCount 2
-        Get-Heading (Get-ClusterNode) | Should -Be 'Name,ID,State'
-        Get-Heading (Get-ClusterQuorum) | Should -Be 'Cluster,QuorumResource,QuorumType'
     }
 }

@@ -7,12 +7,14 @@ $shop = Get-ClusterGroup shop
 while ($shop.State -ne 'Online') { Start-Sleep -Milliseconds 200 }
 "$($shop.State), elsewhere: $($shop.OwnerNode -ne 'node-2')"
 Get-WinEvent -FilterHashtable @{ LogName = 'System'; Id = 1135, 1177; StartTime = $begun } |
-    ForEach-Object { "$($_.Id) $($_.LevelDisplayName) $($_.Message.Split()[0])" }
-(Start-ClusterNode node-2).State.ToString()
+    ForEach-Object { "$($_.Id) $($_.LevelDisplayName) $($_.Properties[0].Value)" }
+$node = Start-ClusterNode node-2
+while ($node.State -eq 'Joining') { Start-Sleep -Milliseconds 200 }
+$node.State.ToString()
 
 <# prints
 Down
 Online, elsewhere: True
-1135 Critical node/node-2
+1135 Critical node-2
 Up
 #>

@@ -7,9 +7,9 @@ if (-not (Get-ClusterQuorum).QuorumResource) { Set-ClusterQuorum -FileShareWitne
 <# prints
 3 votes
 The witness is simulated: '\\files\witness' is not used.
-Cluster QuorumResource     QuorumType
-------- --------------     ----------
-lab     File Share Witness Majority
+Cluster QuorumResource
+------- --------------
+lab     File Share Witness
 witness Online
 witness gone: True
 #>

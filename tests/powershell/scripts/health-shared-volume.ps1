@@ -8,16 +8,17 @@ $volume | Get-ClusterSharedVolumeState -Node node-3 | ForEach-Object { "$($_.Nod
 $volume | Move-ClusterSharedVolume -Node node-3
 Suspend-ClusterNode node-3 -Drain -Wait | Out-Null
 "drained: $($volume.OwnerNode.Name)"
-Move-ClusterSharedVolume $volume.Name node-3 2>&1 | ForEach-Object { "$_" }
+Move-ClusterSharedVolume $volume.Name node-3 2>&1 | ForEach-Object { "$_" -split "`r`n" }
 (Move-ClusterSharedVolume $volume.Name).OwnerNode.Name
 
 <# prints
 C:\ClusterStorage\Volume1: 10 TB, 100 % free
 node-3 Direct
-Name           State  OwnerNode
-----           -----  ---------
+Name           State  Node
+----           -----  ----
 Cluster Disk 2 Online node-3
 drained: node-1
 Volume 'Volume1' moves only to a node that is Up, not paused, and reaches its disk.
+    A cluster node is not available for this operation
 node-2
 #>

@@ -17,4 +17,6 @@ File Share Quorum Witness: 0
 Cloud Witness: 0
 Virtual Machine: 3
 Virtual Machine Configuration: 3
+Storage QoS Policy Manager: 1
+Virtual Machine Cluster WMI: 1
 #>

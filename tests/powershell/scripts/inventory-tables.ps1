@@ -9,11 +9,11 @@ Get-ClusterGroup shop | Get-ClusterResource | Format-Table
 Name
 ----
 lab
-Name   ID State
-----   -- -----
-node-1 1  Up
-node-2 2  Up
-node-3 3  Up
+Name   State Type
+----   ----- ----
+node-1 Up    Node
+node-2 Up    Node
+node-3 Up    Node
 Name              OwnerNode State
 ----              --------- -----
 Available Storage node-1    Offline

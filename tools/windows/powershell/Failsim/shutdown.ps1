@@ -2,7 +2,8 @@
 
 # $Verb is stop or restart. Returns when the computer has begun to shut down.
 function Invoke-ComputerShutdown([Management.Automation.PSCmdlet] $Cmdlet, [object] $Node, [string] $Verb) {
-    if ($Cmdlet.MyInvocation.BoundParameters['Wait'] -and $Node.Name -in $env:FAILSIM_ENDS_WITH, $env:FAILSIM_IN_SESSION) {
+    $isLocal = $Node.Name -in $env:FAILSIM_ENDS_WITH, $env:FAILSIM_IN_SESSION
+    if ($isLocal -and $Cmdlet.MyInvocation.BoundParameters['Wait']) {
         $message = "$Node is not restarted, because -Wait cannot be used for the computer that the script runs on."
         throw (New-Refusal CannotWaitLocalComputer InvalidOperation $message)
     }

@@ -28,7 +28,9 @@ $ShutdownMethods = @{ Reboot = @(); Shutdown = @(); Win32Shutdown = 'Flags', 'Re
 function Invoke-ShutdownMethod([object] $Node, [string] $Method, [Collections.IDictionary] $Arguments) {
     $flags = @{ Reboot = 2; Shutdown = 1 }[$Method] ?? (($Arguments['Flags'] ?? -1) -as [int])
     $result = $flags -in 0, 1, 2, 4, 5, 6, 8, 12 ? 0 : 87
-    if (-not $result -and $flags -notin 0, 4) { $null = Request-Shutdown $Node '--force' -Restart:($flags -in 2, 6) }
+    if (-not $result -and $flags -notin 0, 4) {
+        Invoke-NodeVerb (Get-ConnectionOf $Node) ($flags -in 2, 6 ? 'restart' : 'stop') $Node '--force', '--delay', '1s'
+    }
     Add-Asked method "Win32_OperatingSystem.$Method"
     [pscustomobject] @{ ReturnValue = [uint32] $result; PSComputerName = $Node.Name }
 }

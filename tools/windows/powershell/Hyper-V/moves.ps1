@@ -23,10 +23,12 @@ function Get-DiskMove([object] $Machine, [Collections.IDictionary] $Bound) {
 function Move-Storage([object] $Machine, [Collections.IDictionary] $Bound) {
     $moves, $whole = (Get-DiskMove $Machine $Bound), (ConvertTo-WindowsPath $Bound['DestinationStoragePath'])
     $folder = $whole ? $whole : (ConvertTo-WindowsPath $Bound['VirtualMachinePath'])
-    # These folders follow the configuration unless they are set.
+    # These folders follow the configuration unless they are set, so a move of only the configuration sets them.
     $others = @{
-        SnapshotFileLocation = $whole ? '' : $Bound['SnapshotFilePath'] ?? ($folder ? $Machine.SnapshotFileLocation : $null)
-        SmartPagingFilePath = $whole ? '' : $Bound['SmartPagingFilePath'] ?? ($folder ? $Machine.SmartPagingFilePath : $null)
+        SnapshotFileLocation = $Bound['SnapshotFilePath']; SmartPagingFilePath = $Bound['SmartPagingFilePath']
+    }
+    foreach ($name in @($others.Keys)) {
+        if ($whole) { $others[$name] = '' } elseif ($folder) { $others[$name] ??= $Machine.$name }
     }
     if ($folder -match "^$([regex]::Escape($Constants.VolumesRoot))\\([^\\]+)\\?(.*)") {
         $volume, $below = $Matches[1, 2]
