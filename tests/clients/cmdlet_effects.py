@@ -4,10 +4,11 @@ The names of the effects are those of the routes (node/api/routes.h). A cmdlet w
 that is generated from a record class needs the role of that class.
 """
 
-# Each script has that effect in a cluster whose node-3 is stopped.
+# Each script has that effect in a cluster in which the Cluster service of node-3 is stopped.
 BREAKS = {
     "Disable-NetAdapter": "Get-NetAdapter -Physical -CimSession node-2 | Select-Object -Last 1 | Disable-NetAdapter",
-    "Invoke-CauRun": "Invoke-CauRun -Force",
+    # A node cannot coordinate a run at all, so the script poses as one that runs on another computer.
+    "Invoke-CauRun": "$env:FAILSIM_ENDS_WITH = ''; Invoke-CauRun -Force",
     "Invoke-CimMethod": "Get-CimInstance Win32_OperatingSystem -ComputerName node-2 | Invoke-CimMethod -MethodName Reboot",
     "Invoke-WmiMethod": "Get-WmiObject Win32_OperatingSystem -ComputerName node-2 | Invoke-WmiMethod -Name Shutdown",
     "Restart-Computer": "Restart-Computer node-2 -Force",

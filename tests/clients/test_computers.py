@@ -5,6 +5,7 @@ import xml.etree.ElementTree as xml
 
 import pytest
 import requests
+import winrm
 
 from lab import HYPERV, TRANSFER, envelope, eventually, selectors, texts
 
@@ -85,5 +86,8 @@ def test_a_script_restarts_its_own_computer(lab, powershell):
         return lab.failsim("node", "list")[2]
 
     before = third()["incarnation"]
-    lab.script("Restart-Computer -Force", endpoint=lab.endpoint_of("node-3"))
+    session = lab.session(endpoint=lab.endpoint_of("node-3"))
+    # The client loses its connection, or finds its shell closed if the computer is back already.
+    with pytest.raises((requests.ConnectionError, winrm.exceptions.WinRMError)):
+        session.run_ps("Restart-Computer -Force; while ($true) { Wait-Event -Timeout 1 }")
     eventually(lambda: third()["incarnation"] != before and third()["state"]["name"] == "Up")

@@ -32,7 +32,7 @@ def expect_no_change(lab, role, script):
 
 
 def expect_all_refused(lab, role, scripts):
-    lab.failsim("node", "stop", "node-3")
+    lab.failsim("node", "stop", "node-3", "--service")
     lab.failsim("wait", "node(node-3).state == Down")
     lab.failsim("vm", "create", "web", "--modelled", "--start")
     lab.failsim("group", "create", "shop")
@@ -63,8 +63,14 @@ def test_an_administrator_breaks_nothing_without_faults(tmp_path, powershell):
         assert lab.failsim("property", "set", "resource/disk", "IsAliveAnswer", "0")["value"] == 0
 
 
-def test_a_script_cannot_end_the_quorum_by_restarting_its_own_computer(lab, powershell):
+def test_only_the_cluster_cmdlets_protect_the_quorum(lab, powershell):
     lab.failsim("node", "stop", "node-3")
-    for command in "Restart-Computer -Force", "Restart-Service ClusSvc":
-        script = f"try {{ {command} -ErrorAction Stop }} catch {{ $_.Exception.Message }}"
-        assert "lose quorum" in "".join(lab.script(script, endpoint=lab.endpoint_of("node-2"))), command
+    script = "try { Stop-ClusterNode node-2 -ErrorAction Stop } catch { $_.Exception.Message }"
+    assert "lose quorum" in "".join(lab.script(script))
+    lab.script("Stop-Computer node-2 -Force")
+    lab.failsim("wait", "not cluster.quorum")
+
+
+def test_a_node_does_not_coordinate_an_updating_run(lab, powershell):
+    script = "try { Invoke-CauRun -Force -ErrorAction Stop } catch { $_.Exception.Message }"
+    assert lab.script(script) == ["An updating run cannot be coordinated by node-1, which it would restart."]

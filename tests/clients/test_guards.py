@@ -27,7 +27,7 @@ def test_ntlm(shared_lab):
         for user in "Administrator", ".\\\\Administrator":
             session = winrm.Session({shared_lab.endpoint!r}, auth=(user, {shared_lab.password!r}), transport="ntlm",
                                     message_encryption="always")
-            print(session.run_cmd("Get-ClusterNode node-2").std_out.split()[-1])""", environment=with_md4(shared_lab))
+            print(session.run_cmd("Get-ClusterNode node-2").std_out.split()[-2])""", environment=with_md4(shared_lab))
     assert done.stdout == "b'Up'\n" * 2, done.stderr
 
 
@@ -77,7 +77,9 @@ def test_a_script_has_its_role_and_its_disk(lab, powershell):
     lab.script("Set-Content mine.txt secret")
     told = lab.script("""Test-Path mine.txt; (Get-VM web).State
                          try { Stop-VM web -TurnOff -ErrorAction Stop } catch { $_.Exception.Message }""", role="read")
-    assert told == ["False", "Running", "Access is denied: reader may not operate the cluster."]
+    assert told == ["False", "Running",
+                    f"'web' failed to change state. (Virtual machine ID {lab.vm()['vm_id'].upper()})",
+                    "Access is denied: reader may not operate the cluster. (0x80070005)"]
 
 
 # The disk is filled last, because Get-ChildItem may have to write the files of the VMs' disks.

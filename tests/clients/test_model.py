@@ -41,7 +41,7 @@ vm set web --settings ReplicationState=Replicating|ComPath2=pipe
 property set cluster S2DEnabled 1
 node pause node-3
 """
-# A cmdlet's object is its name, an enumeration is its number, and a time is in UTC.
+# A cmdlet's object is its name, and a time is in UTC. An enumeration is its number, or its name if it is among $texts.
 AS_JSON = """
 function Format-Value($value) {
     if ($value -is [array]) { return , @(foreach ($item in $value) { Format-Value $item }) }
@@ -57,11 +57,14 @@ function Format-Value($value) {
     }
     $value
 }
-function Write-Object($objects, $names) {
+function Write-Object($objects, $names, $texts) {
     ConvertTo-Json -Compress -Depth 4 @(foreach ($object in $objects) {
         $row = @{}
         $all = $object.PSObject.Properties.Name -notmatch '^(PSComputerName|LocalDateTime|SystemUpTime)$'
-        foreach ($name in $names ?? $all) { $row[$name] = Format-Value $object.$name }
+        foreach ($name in $names ?? $all) {
+            $value = $object.$name
+            $row[$name] = $value -is [enum] -and $name -in $texts ? "$value" : (Format-Value $value)
+        }
         $row
     })
 }
@@ -124,7 +127,8 @@ def wmi_instances(lab, of):
 def texts_of_json(values, prefix=""):
     for name, value in values.items():
         if isinstance(value, dict):
-            yield from texts_of_json(value, f"{prefix}{name}.")
+            # An embedded object without properties is an empty element.
+            yield from texts_of_json(value, f"{prefix}{name}.") if value else [(prefix + name, "")]
             continue
         for item in value if isinstance(value, list) else [value]:
             yield prefix + name, item if isinstance(item, str) or item is None else json.dumps(item)
@@ -197,7 +201,8 @@ def test_the_cmdlets_show_what_http_does(lab, model, powershell):
         members.update({member: name for member, name in (("Name", "name"), ("VMName", "vm"))
                         if name in rows[0] and (name == "name" or of["cmdlet"].startswith(("VM", "Hard")))})
         cmdlet = CMDLETS.get(of["cmdlet"], (VMS + " | " if of["cmdlet"].startswith("VM") else "") + "Get-" + of["cmdlet"])
-        calls.append(f"({cmdlet}) {', '.join(members)}")
+        texts = [member for member, name in members.items() if isinstance(rows[0][name], str)]
+        calls.append(f"({cmdlet}) {', '.join(members)} {', '.join(texts)}")
         expected[of["name"]] = [{member: plain(row[name]) for member, name in members.items()} for row in rows]
     for (name, rows), shown in zip(expected.items(), objects_shown(lab, calls), strict=True):
         assert sorted(shown, key=in_order) == sorted(rows, key=in_order), name

@@ -8,7 +8,7 @@ pytestmark = pytest.mark.usefixtures("powershell")
 
 def test_an_exported_vm_is_imported_as_a_copy_and_in_place(lab):
     assert lab.script(r"""
-        $vm = New-VM old 32MB; $id = $vm.Id
+        $vm = New-VM old 32MB -NewVHDPath old.vhdx; $id = $vm.Id
         Set-VM old -ProcessorCount 3; Checkpoint-VM old first
         Export-VM old C:\out
         $file = Get-ChildItem C:\out -Recurse -Filter *.vmcx
@@ -20,9 +20,9 @@ def test_an_exported_vm_is_imported_as_a_copy_and_in_place(lab):
         Remove-VM $vm -Force
         $again = Import-VM $file.FullName
         "$again $($again.Id -eq $id) $($again.MemoryStartup / 1MB) $($again.Path)"
-        $copy | Rename-VM -NewName fresh; "$($copy.VMName) $(Get-ClusterGroup -VMId $copy.Id)"
+        $copy | Rename-VM -NewName fresh; "$($copy.VMName) $($copy.IsClustered)"
         """) == [r"C:\out\old\Virtual Machines", "VM 'old' already has this GUID.", r"old False 3 first C:\copy\old.vhdx",
-                 "old old", r"old True 32 C:\out\old", "fresh fresh"]
+                 "old old", r"old True 32 C:\out\old", "fresh False"]
 
 
 def test_a_mounted_disk_keeps_its_format_and_its_files(lab):
@@ -67,8 +67,8 @@ def test_a_document_and_a_program_can_be_called_by_their_paths(lab):
         """) == [r"C:\Windows", "node-1"]
 
 
-def test_new_vm_has_the_defaults_of_windows_in_a_profile_of_windows(tmp_path):
-    with Lab(tmp_path, "-n", "1", "--profile", "2022") as lab:
+def test_new_vm_has_the_defaults_of_windows(tmp_path):
+    with Lab(tmp_path, "-n", "1") as lab:
         assert lab.script('$vm = New-VM plain; "$($vm.Generation) $($vm.HardDrives.Count) $($vm.DVDDrives.Count)"') == ["1 0 1"]
         assert lab.script("""
             (Get-VM plain).Version; (New-VM old -Version 8.0).Version; (Update-VMVersion old -Force -Passthru).Version
@@ -129,7 +129,8 @@ def test_the_configuration_of_a_vm_on_a_local_drive_moves_to_another(lab):
 
 def test_an_export_is_checked_before_it_is_imported(lab):
     assert lab.script(r"""
-        $null = New-VMSwitch dmz -SwitchType Private; New-VM edge 16MB -SwitchName dmz | Export-VM -Path C:\checked
+        $null = New-VMSwitch dmz -SwitchType Private
+        New-VM edge 16MB -SwitchName dmz -NewVHDPath edge.vhdx | Export-VM -Path C:\checked
         $file = (Get-ChildItem C:\checked -Recurse -Filter *.vmcx).FullName
         (Compare-VM $file -ComputerName node-2).Incompatibilities.Message
         $report = Compare-VM -Path $file -Copy -GenerateNewId -VhdDestinationPath C:\edge

@@ -1,4 +1,4 @@
-"""With --realistic, WinRM follows the computer and not its Cluster service."""
+"""WinRM follows the computer and not its Cluster service, also with the times of Windows."""
 import pytest
 
 from lab import Lab, eventually

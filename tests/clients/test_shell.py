@@ -56,9 +56,11 @@ def test_a_command_is_ended_by_its_client(lab):
     assert lab.script("1 + 1") == ["2"]
 
 
-def test_a_script_outlives_its_node(lab):
-    told = lab.script("""$null = Stop-ClusterNode node-1; (Get-ClusterGroup web).OwnerNode -eq 'node-1'
-                         (Start-ClusterNode node-1).State""")
+def test_a_script_outlives_the_cluster_service_of_its_node(lab):
+    told = lab.script("""$null = Stop-ClusterNode node-1; (Get-ClusterGroup web -Cluster node-2).OwnerNode -eq 'node-1'
+                         $node = Start-ClusterNode node-1
+                         while ($node.State -eq 'Joining') { $node = Get-ClusterNode node-1 }
+                         $node.State""")
     assert told == ["False", "Up"]
 
 

@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from lab import run
+from lab import eventually, run
 
 POWER_COMMAND = pathlib.Path(__file__).resolve().parents[2] / "tools/analysis/sweep/overrides/power-command"
 LOOK_UP = "$name = $env:COMPUTERNAME; $null = Get-Item /; $name, (Get-Command Re*t-Computer -ListImported).Count, " \
@@ -89,4 +89,6 @@ def test_a_power_command_acts_on_a_node(lab, tmp_path, line, outcome):
     before = processes()
     done = lab.run(tmp_path / name, *arguments, environment={"FAILSIM_DIR": str(lab.directory), "COMPUTERNAME": "node-2"})
     assert done.returncode == (0 if outcome else 1), done.stderr
-    assert {node: "restarted" if pid else "stopped" for node, pid in processes().items() if pid != before[node]} == outcome
+    # As on a real computer, the command returns when the shutdown is scheduled.
+    eventually(lambda: outcome == {node: "restarted" if pid else "stopped"
+                                   for node, pid in processes().items() if pid != before[node]})
