@@ -206,7 +206,7 @@ TEST_F(ExitWith, AKilledCommandLeavesNoTemporaryCluster) {
       {"demo"},
       {"scenario", "run", FAILSIM_SOURCE_DIR "/tests/scenarios/job-killed-while-it-shuts-down",
        "--on=processes"},
-      {"run", "--report", base_ / "runs", "--", "tail", "-f", "/dev/null"}};
+      {"run", "--on=processes", "--report", base_ / "runs", "--", "tail", "-f", "/dev/null"}};
   for (std::vector<std::string> words : commands) {
     SCOPED_TRACE(words.front());
     words.insert(words.begin(), {"/usr/bin/env", "setsid", FAILSIM_PROGRAM});

@@ -135,7 +135,8 @@ TEST_F(Faults, ASourceThatFreezesLosesItsVmToAnotherNode) {
   const std::uint64_t counted = counter("web");
   const std::uint64_t before = last_event();
   const std::unique_ptr<Program> migration = begin_slow("web", "node-3");
-  const std::string id = inject("freeze source(web) --for 2s");
+  // The freeze outlasts an election and the node's lease of 3 s.
+  const std::string id = inject("freeze source(web) --for 8s");
   EXPECT_EQ(migration->wait().exit, 22);
   EXPECT_NE(wait_for_restart_elsewhere("web", "node-1"), "node-1");
   wait_for_counter_above("web", counted);

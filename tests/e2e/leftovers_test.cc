@@ -13,8 +13,7 @@ class Leftovers : public QuickDetectionTest {
   void SetUp() override {
     ClusterTest::SetUp();
     up("--faults");
-    // Faster than the links of the tests below: a node that had the VM before gets only what has
-    // changed since, and that has to last.
+    // The guest writes faster than the links of the tests below can send.
     object(
         "vm create web --memory 32MiB --dirty-rate 100MiB/s --working-set 8MiB --owner node-1 "
         "--start");

@@ -41,7 +41,8 @@ TEST_F(Maintenance, AVmMovesWithoutRunning) {
   EXPECT_EQ(text_in(quick, "owner_node"), "node-2");
   EXPECT_EQ(enum_name_in(quick, "state"), "Running");
   ASSERT_EQ(run("vm turn-off web").exit, 0);
-  EXPECT_EQ(text_in(object("migrate web --to node-3"), "owner_node"), "node-3");
+  expect_refused("migrate web --to node-3", 1, Code::kInvalidState);
+  EXPECT_EQ(text_in(object("migrate web --to node-3 --type quick"), "owner_node"), "node-3");
 }
 
 }  // namespace

@@ -23,7 +23,9 @@ TEST_F(Membership, AClusterOutlivesAllNodesThatItWasFormedWith) {
   object("vm create web --memory 16MiB --start");
   EXPECT_EQ(text_in(object("node add"), "name"), "node-2");
   expect_refused("node add node-2", exit_code(Code::kNodeExists), Code::kNodeExists);
+  object("vm create local --memory 16MiB --owner node-1 --unclustered");
   expect_refused("node evict node-1", 1, Code::kNotEmpty);
+  ASSERT_EQ(run("vm delete local").exit, 0);
   object("node pause node-1 --drain");
   object("node evict node-1");
   expect_refused("node start node-1", 105, Code::kNodeNotFound);

@@ -52,7 +52,9 @@ TEST_F(Migration, GoesBackAndForthWithTheSameBoot) {
   create("web", "node-1");
   const std::uint64_t boot = boot_id("web");
   for (const char* target : {"node-2", "node-3", "node-1"}) {
-    EXPECT_TRUE(flag_in(object(std::string("migrate web --to ") + target), "digest_match"));
+    const json::object moved = object(std::string("migrate web --to ") + target);
+    EXPECT_TRUE(flag_in(moved, "digest_match"));
+    EXPECT_GE(number_in(moved, "bytes_sent"), std::uint64_t{32} << 20) << target;
     EXPECT_EQ(owner("web"), target);
     EXPECT_EQ(boot_id("web"), boot);
   }
@@ -254,13 +256,15 @@ TEST_F(Migration, OffATerminalEachPhaseIsALine) {
 
 class SmallNodes : public ClusterTest {};
 
-TEST_F(SmallNodes, ATargetWithoutMemoryIsRefusedAndChangesNothing) {
+TEST_F(SmallNodes, AMigrationToATargetWithoutMemoryFailsInSetup) {
   up("--node-memory 64MiB");
   object("vm create web --memory 48MiB --owner node-1 --start");
   object("vm create db --memory 48MiB --owner node-2 --start");
-  expect_refused("migrate web --to node-2", 1, Code::kNoSystemResources);
+  const std::uint64_t before = last_event();
+  expect_refused("migrate web --to node-2", 21, Code::kNoSystemResources);
   EXPECT_EQ(owner("web"), "node-1");
-  EXPECT_EQ(enum_value_in(vm("web"), "migration_state"), 0u);
+  EXPECT_EQ(migration_states_after(before, "web"), (States{"Setup", "Failure"}));
+  EXPECT_EQ(enum_value_in(vm("web"), "migration_state"), 5u);
   EXPECT_EQ(enum_value_in(object("migrate web --to node-3"), "result"), 0u);
 }
 

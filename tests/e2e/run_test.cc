@@ -17,8 +17,8 @@ class SingleRun : public FaultSweep {
   // Returns the standard output. The cluster is virtual, and has a VM on node-2.
   std::string run_once(const std::string& options, const std::string& script, int exit) {
     const Outcome outcome = shell(
-        "failsim run --on virtual --setup 'failsim vm create web --modelled --memory 16MiB --owner "
-        "node-2 --start' " +
+        "failsim run --profile fast --setup 'failsim vm create web --modelled --memory 16MiB "
+        "--owner node-2 --start' " +
         options + " -- sh -c '" + script + "'");
     EXPECT_EQ(outcome.exit, exit) << outcome.out << outcome.err;
     result_ = cli::parse_object(outcome.out).value_or(json::object());
@@ -113,6 +113,36 @@ TEST_F(SingleRun, WatchesSkippedTimeWithoutChangingTheRun) {
   run_once("--set RebootTime=5000 -o json --always 'count(node(*).running) == 3'", script, 1);
   EXPECT_EQ(result_.at("check"), "always count(node(*).running) == 3");
   EXPECT_EQ(report_file("run-1.requests.json"), unwatched);
+}
+
+TEST_F(SingleRun, HasTheTimesOfWindowsInVirtualTimeUnlessTheProfileIsFast) {
+  cli::replace_file(base_ / "c.yaml", R"(failsim-cluster: 1
+witness: share
+nodes: {A: {memory: 4GiB}, B: {memory: 4GiB}, C: {memory: 4GiB}}
+vms: {web: {owner: B, memory: 32MiB}}
+)");
+  cli::replace_file(base_ / "restart.sh",
+                    "for n in A B C; do failsim node restart $n --force --no-wait; sleep 30; done");
+  const Outcome windows = shell("failsim run -o json --import c.yaml -- sh -e restart.sh");
+  EXPECT_EQ(windows.exit, 1) << windows.out << windows.err;
+  result_ = cli::parse_object(windows.out).value();
+  EXPECT_EQ(result_.at("outcome"), "harm");
+  EXPECT_EQ(result_.at("exact_time"), true);
+  for (const std::string fast : {"--profile fast", "--no-realistic"}) {
+    const Outcome outcome = shell("failsim run --import c.yaml " + fast + " -- sh -e restart.sh");
+    EXPECT_EQ(outcome.exit, 0) << outcome.out << outcome.err;
+  }
+}
+
+TEST_F(SingleRun, RefusesAnInventoryWithoutTheMemoryOfItsHosts) {
+  cli::replace_file(base_ / "vms.csv",
+                    "Name,ComputerName,State,MemoryStartup,IsClustered\n"
+                    "a,HV01,Running,42949672960,True\nb,HV02,Running,42949672960,True\n");
+  const Outcome refused = shell("failsim run --import vms.csv -- true");
+  EXPECT_EQ(refused.exit, 64) << refused.out;
+  EXPECT_PRED2(includes_text, refused.err, "--node-memory");
+  const Outcome sized = shell("failsim run --import vms.csv --node-memory 64GiB -- true");
+  EXPECT_EQ(sized.exit, 0) << sized.out << sized.err;
 }
 
 TEST(RequestCost, GrowsOnlyWhileAProgramRepeatsItselfWithoutAPause) {

@@ -5,6 +5,7 @@ namespace failsim::test {
 namespace {
 
 constexpr const char* kCheckedCluster = R"(failsim-cluster: 1
+profile: fast
 nodes: {A: {memory: 4GiB}, B: {memory: 4GiB}, C: {memory: 4GiB}}
 vms: {web: {owner: B, memory: 32MiB}, sql: {owner: C, memory: 32MiB}}
 )";
@@ -267,17 +268,17 @@ TEST_F(SweepChecks, WarnOfAFailedMoveThatAFailoverHides) {
 }
 
 TEST_F(SweepChecks, GiveNoCreditForAFailoverAfterTheExit) {
-  const std::vector<std::string> realistic = {"--realistic"};
+  const std::vector<std::string> windows = {"--profile", "2025"};
   const std::string preference = "f property set group/web PreferredOwners A; sleep 1;";
   EXPECT_EQ(cautions("migrate/web:source-dies-during",
-                     preference + "f migrate web --to A --timeout 5s || true", realistic),
+                     preference + "f migrate web --to A --timeout 5s || true", windows),
             "done, failed change")
       << result_;
 }
 
 TEST_F(SweepChecks, DoubtADrainThatTheDeathOfItsNodeEnded) {
-  const std::vector<std::string> realistic = {"--realistic"};
-  EXPECT_EQ(cautions("pauseNode/B:source-dies-during", "f node drain B || true", realistic),
+  const std::vector<std::string> windows = {"--profile", "2025"};
+  EXPECT_EQ(cautions("pauseNode/B:source-dies-during", "f node drain B || true", windows),
             "done, failed change")
       << result_;
   EXPECT_EQ(cautions("start/B:node-dead", "f node drain B || true"), "done, failed change");
@@ -294,11 +295,11 @@ TEST_F(SweepChecks, TakeTheVotesFromTheCluster) {
 }
 
 TEST_F(SweepChecks, TellAnEvictionFromARestart) {
-  EXPECT_EQ(
-      outcome("2:leader-dies-before", "f node drain B; sleep 15; f node evict B", {"--realistic"}),
-      "done")
+  const std::vector<std::string> windows = {"--profile", "2025"};
+  EXPECT_EQ(outcome("2:leader-dies-before", "f node drain B; sleep 15; f node evict B", windows),
+            "done")
       << result_;
-  EXPECT_EQ(outcome("1:migration-fails", "f node drain B || true; f node evict B", {"--realistic"}),
+  EXPECT_EQ(outcome("1:migration-fails", "f node drain B || true; f node evict B", windows),
             "harm restarted")
       << result_;
 }

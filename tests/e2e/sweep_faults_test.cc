@@ -15,7 +15,7 @@ class SweepFaults : public ClusterTest {
   // followed by its warning about a deadline.
   Outcomes outcomes(const std::string& options, const std::string& script,
                     const std::string& members = "nodes: {A: {}, B: {}, C: {}}") {
-    cli::replace_file(base_ / "c.yaml", "failsim-cluster: 1\nname: LAB\n" + members +
+    cli::replace_file(base_ / "c.yaml", "failsim-cluster: 1\nname: LAB\nprofile: fast\n" + members +
                                             "\nvms: {web: {owner: B, memory: 32MiB}}\n");
     std::vector<std::string> words = split("fault sweep -o json --node-memory 1GiB " + options);
     words.insert(words.begin(), FAILSIM_PROGRAM);
@@ -61,7 +61,7 @@ TEST_F(SweepFaults, LetAProgramEndThatWaitsForItsMigration) {
 }
 
 TEST_F(SweepFaults, KeepRefusingOnlyWhatTheProgramRetries) {
-  EXPECT_EQ(outcomes("--on virtual --realistic --kinds refused,refused-again",
+  EXPECT_EQ(outcomes("--on virtual --profile 2025 --kinds refused,refused-again",
                      "failsim node pause A; until failsim node resume A; do sleep 300; done"),
             (Outcomes{{"pauseNode/A:refused", "gave-up"},
                       {"resumeNode/A:refused", "done"},
@@ -69,7 +69,7 @@ TEST_F(SweepFaults, KeepRefusingOnlyWhatTheProgramRetries) {
 }
 
 TEST_F(SweepFaults, ExcuseACleanUpThatIsRefusedUntilItsDeadline) {
-  EXPECT_EQ(outcomes("--on virtual --realistic --only 2:refused-again",
+  EXPECT_EQ(outcomes("--on virtual --profile 2025 --only 2:refused-again",
                      "failsim group create g; "
                      "for try in 1 2 3; do failsim group delete g && exit; sleep 5; done; false"),
             (Outcomes{{"deleteGroup/g:refused-again", "gave-up"}}));
@@ -106,7 +106,7 @@ TEST_F(SweepFaults, WarnOfARequestWithoutATimeout) {
   const std::string request = R"sh(curl -f -d {} "${FAILSIM_URLS%%,*}/v1/nodes/A/pause" )sh"
                               R"sh(-H "Authorization: Bearer $(cat "$FAILSIM_TOKEN_FILE")")sh";
   for (const auto& [limit, outcome] : Outcomes{{"", "done, no deadline"}, {" -m 30", "gave-up"}}) {
-    EXPECT_EQ(outcomes("--on virtual --realistic --kinds answer-stuck", request + limit),
+    EXPECT_EQ(outcomes("--on virtual --profile 2025 --kinds answer-stuck", request + limit),
               (Outcomes{{"pauseNode/A:answer-stuck", outcome}}));
   }
 }
@@ -116,7 +116,7 @@ TEST_F(SweepFaults, KillAPeerInTimeForACheckAfterTheDrain) {
   const std::string check = "failsim wait 'count(node(*).state == Down) == 0' --timeout 0; ";
   for (const auto& [steps, outcome] :
        Outcomes{{check + drain, "harm"}, {drain + check, "gave-up"}}) {
-    for (const std::string timing : {"", " --realistic"}) {
+    for (const std::string timing : {"", " --profile 2025"}) {
       EXPECT_EQ(outcomes("--on virtual --kinds peer-dies-after" + timing,
                          steps + "failsim node kill B; failsim node start B"),
                 (Outcomes{{"pauseNode/B:peer-dies-after", outcome}}))
@@ -165,7 +165,8 @@ TEST_F(SweepFaults, ShowThatAMonitorOverlooksTheWitness) {
 
 TEST_F(SweepFaults, WaitForTheOnlyNodeThatTheyHaveKilled) {
   EXPECT_EQ(
-      outcomes("--for 1m --kinds source-dies-before", "failsim group create g", "nodes: {B: {}}"),
+      outcomes("--on processes --for 1m --kinds source-dies-before", "failsim group create g",
+               "nodes: {B: {}}"),
       (Outcomes{{"createGroup/g:source-dies-before", "gave-up"}}));
 }
 

@@ -16,7 +16,7 @@ class FaultSweep : public ClusterTest {
     cli::make_directories(base_ / "tmp");
     std::vector<std::string> words =
         split("/usr/bin/env TMPDIR=" + (base_ / "tmp").string() +
-              " " FAILSIM_PROGRAM " fault sweep -o json --for 200ms --report " +
+              " " FAILSIM_PROGRAM " fault sweep -o json --profile fast --for 200ms --report " +
               (base_ / "runs").string());
     words.insert(words.end(), options.begin(), options.end());
     words.insert(words.end(), {"--", "sh", "-c", script});

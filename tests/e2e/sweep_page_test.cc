@@ -7,7 +7,7 @@ namespace {
 TEST_F(FaultSweep, DrawsRequestsFaultsNodesAndOutagesOnOneTimeline) {
   const auto page_of = [this](const std::string& fault, int exit) {
     const Outcome outcome =
-        shell("failsim run --on virtual " + fault +
+        shell("failsim run --profile fast " + fault +
               " --setup 'failsim vm create web --owner node-2 --modelled --start' -- sh -c '"
               "failsim node pause node-2; sleep 10; failsim node kill node-2; sleep 20; "
               "failsim node start node-2; sleep 10'");

@@ -13,11 +13,11 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
   expect_bad_input({"--on", "virtual"}, "[ a,b = b ] || [ \"$(echo broken >&2)\" ]", 1,
                    "the command exits with 1: broken");
   expect_bad_input({"--on", "virtual"}, "true", 1, "never sent a request");
-  expect_bad_input({"-n", "1", "--timeout", "100ms"}, "tail -f /dev/null", 124,
+  expect_bad_input(split("--on processes -n 1 --timeout 100ms"), "tail -f /dev/null", 124,
                    "did not end within 100 ms");
   expect_bad_input({"--on", "virtual"}, "failsim vm create vm$$ --modelled", 1,
                    "asks for something else each time");
-  expect_bad_input({"-n", "1"}, "failsim down", 1, "has stopped the sweep's cluster");
+  expect_bad_input(split("--on processes -n 1"), "failsim down", 1, "has stopped the sweep's cluster");
   expect_bad_input({"--on", "virtual", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
   expect_bad_input({"--dir", (base_ / "runs").string()}, "true", 64, "cannot be inside --dir");
   expect_bad_input({"--on", "virtual", "--only", "pauseNod/node-2:refused"}, kPauseAndResume, 64,
@@ -84,7 +84,7 @@ TEST_F(FaultSweep, DoesNotTakeAMonitorsTimeStampForAnAlarm) {
 
 TEST_F(FaultSweep, LeavesOnlyItsReportBehindAfterControlC) {
   const std::string noted = (base_ / "pids").string();
-  Program sweep(sweep_words({},
+  Program sweep(sweep_words({"--on", "processes"},
                             "echo begun; setsid tail -f /dev/null & (echo $!; failsim ps -o csv "
                             "--select pid | tail -1) > " +
                                 noted + ".new; mv " + noted + ".new " + noted + "; wait"));
@@ -118,7 +118,8 @@ TEST_F(FaultSweep, RecognisesARequestHoweverOftenTheCommandPolls) {
       "for i in $(seq $(($$ % 4))); do failsim vm list; done; failsim node pause node-2; failsim "
       "node resume node-2; true";
   EXPECT_EQ(
-      verdicts({"--only", "2:refused", "--only", "pauseNode/node-2:answer-lost"}, script, 1),
+      verdicts(split("--on processes --only 2:refused --only pauseNode/node-2:answer-lost"), script,
+               1),
       (Verdicts{"resumeNode/node-2:refused fail paused", "pauseNode/node-2:answer-lost pass -"}));
 }
 
@@ -135,7 +136,7 @@ TEST_F(FaultSweep, KillsASourceWithASlowDiskBeforeItsMigrationEnds) {
       "failsim fault inject disk-stall node-2 for=2s && failsim migrate web --to node-1";
   EXPECT_EQ(
       verdicts({"--setup", "failsim vm create web --modelled --memory 16MiB --owner node-2 --start",
-                "--only", "migrate/web:source-dies-during"},
+                "--on", "processes", "--only", "migrate/web:source-dies-during"},
                script, 0),
       Verdicts{"migrate/web:source-dies-during pass -"});
   EXPECT_NE(number_in(cli::array_in(result_, "runs").at(0).as_object(), "exit"), 0U);
@@ -149,7 +150,7 @@ TEST_F(FaultSweep, AppliesTheUsersChecks) {
   const std::string check = "test $FAILSIM_SWEEP_EXIT = 0";
   // Real processes are sampled, so the violation has to last.
   const std::string always = "node(node-3).state != Paused";
-  EXPECT_EQ(verdicts({"--kinds", "refused", "--always", always, "--check", check},
+  EXPECT_EQ(verdicts({"--on=processes", "--kinds", "refused", "--always", always, "--check", check},
                      "if failsim node pause node-2; then failsim node resume node-2; "
                      "else failsim node pause node-3; fi",
                      1),
@@ -158,8 +159,9 @@ TEST_F(FaultSweep, AppliesTheUsersChecks) {
 }
 
 TEST_F(FaultSweep, WatchesARestartThatTheCommandDidNotWaitFor) {
-  expect_bad_input({"--set", "RebootTime=3000", "--always", "node(node-2).state != Down"},
-                   "failsim node restart node-2 --delay 1s", 1, "was not always true");
+  expect_bad_input(
+      {"--on", "processes", "--set", "RebootTime=3000", "--always", "node(node-2).state != Down"},
+      "failsim node restart node-2 --delay 1s", 1, "was not always true");
 }
 
 TEST_F(FaultSweep, ChecksThatASecondRunRepairsTheCluster) {
@@ -193,7 +195,7 @@ TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
   const std::string out = (base_ / "campaign").string();
   for (const char* index : {"0", "1"}) {
     const Outcome shard = run_program(
-        {scripts + "shard", out, "sweep", "--on", "virtual", "--kinds",
+        {scripts + "shard", out, "sweep", "--profile", "fast", "--kinds",
          "refused,answer-lost,answer-slow,source-dies-before,source-dies-during,quorum-lost", "--",
          "sh", "-c", "failsim node pause node-1 || true"},
         {{"FAILSIM", FAILSIM_PROGRAM}, {"JOB_COMPLETION_INDEX", index}, {"CAMPAIGN_SHARDS", "2"}});
@@ -212,7 +214,8 @@ TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {
 TEST_F(FaultSweep, ReachesTheRequestsOfAnSshClient) {
   const std::string script = "SSH_ORIGINAL_COMMAND='Suspend-ClusterNode node-2' failsim --dir " +
                              directory_.string() + " ssh-command --role operate";
-  EXPECT_EQ(verdicts({"--dir", directory_.string(), "--only", "1:refused"}, script + " || true", 1),
+  EXPECT_EQ(verdicts({"--on", "processes", "--dir", directory_.string(), "--only", "1:refused"},
+                     script + " || true", 1),
             Verdicts{"pauseNode/node-2:refused fail node"});
   EXPECT_FALSE(cli::fs::exists(directory_));
 }

@@ -39,13 +39,12 @@ class Program:
     after_file: tuple[str, ...] = ()
 
 
-COMMAND = ("--on", "virtual", "--realistic", "--")
 OLD_CHECKPOINTS = "failsim checkpoint create sql --name old && failsim checkpoint create web --name old"
 PROGRAMS = {
     "reboot": Program("Restart-Nodes.ps1", "three-nodes.yaml", ("--script",)),
     "backup": Program("Backup-Cold.ps1", "three-nodes.yaml", ("--setup", OLD_CHECKPOINTS, "--script")),
-    "evacuate": Program("evacuate.py", "three-nodes.yaml", (*COMMAND, sys.executable), ("HV02",)),
-    "firmware": Program("flash-firmware.sh", "s2d-pair.yaml", (*COMMAND, "sh")),
+    "evacuate": Program("evacuate.py", "three-nodes.yaml", ("--", sys.executable), ("HV02",)),
+    "firmware": Program("flash-firmware.sh", "s2d-pair.yaml", ("--", "sh")),
 }
 
 # The sweep does not find these mutants.

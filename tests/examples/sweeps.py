@@ -14,8 +14,8 @@ import subprocess
 import sys
 
 PYTHON = shlex.quote(sys.executable)
-PROCESSES = "--import cluster.yaml --for 1s"
-VIRTUAL = "--import cluster.yaml --on virtual"
+PROCESSES = "--import cluster.yaml --on processes --profile fast --for 1s"
+VIRTUAL = "--import cluster.yaml"
 
 # name: the words before the file, the file, a case that shows the bug, and the check that fails in it
 PROGRAMS = {
