@@ -19,7 +19,8 @@ Describe 'Export' {
         $copy | Should -Contain 'sites: [site-1, site-2]'
         $copy | Should -Contain 'networks: [network-1, network-2]'
         $copy | Should -Contain '  node-2: {memory: 4GiB, site: site-2}'
-        $copy -like '  old: {owner: node-3, memory: 16MiB*state: off}' | Should -HaveCount 1
+        $copy -like '  old: {owner: node-3, memory: 16MiB*state: off, FailoverThreshold: 4294967294}' |
+            Should -HaveCount 1
         $copy -like '    resources:' | Should -HaveCount 1
         "$($copy -like '  web:*')" | Should -Match ([regex]::Escape(
                 'AntiAffinityClassNames: ["it''s: #1"], PossibleOwners: [node-1, node-3], ' +

@@ -36,6 +36,7 @@ $Cases = @(
         Steps = 'fault inject isolate node-2 --for 1h', 'wait node(node-2).state==Down'
         Problems = 'node|node-2|node-isolated|Isolated', 'vm|web|vm-unmonitored|unmonitored',
         'vm|web|vm-paused-on-storage|waiting for storage'
+        HyperV = 'Disk(s) encountered critical IO errors; Degraded CriticalIoError; 3 32795; 25'
     }
     @{
         State = 'a failed network adapter'; Cause = 'It reaches no other node'
