@@ -156,6 +156,10 @@ class Inquiry {
   }
   // Returns the earliest time at which guests stop after a node has lost quorum at this time.
   std::int64_t end_of_lease(std::int64_t time) const;
+  // Returns how much longer the VM runs. One that needs no Cluster Shared Volume is not paused, so
+  // it also has the resiliency period.
+  Duration time_beyond_lease(const Role& vm, std::int64_t time) const;
+  Draft& cause_of_freeze(const pb::Outage& outage);
 
   // ---- vm_steps.cc ----
   void add_vm_steps(const Role& vm);

@@ -5,6 +5,7 @@
 
 #include "cluster/event/reasons.h"
 #include "cluster/migration/precopy_policy.h"
+#include "cluster/state/leases.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
 #include "node/incident/inquiry.h"
@@ -69,8 +70,9 @@ void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
     earlier.job = 0;
     add_interruption(draft, vm, std::move(earlier));
   }
-  if (now_ < end_of_lease(draft.incident.start_ns) && may_still_run(vm, outage))
-    interruption.why_still_down = kMayStillRun;
+  const std::int64_t stops =
+      blame_.after(end_of_lease(draft.incident.start_ns), time_beyond_lease(vm, start));
+  if (now_ < stops && may_still_run(vm, outage)) interruption.why_still_down = kMayStillRun;
   add_interruption(draft, vm, std::move(interruption));
 }
 
@@ -121,8 +123,7 @@ Draft& Inquiry::cause_of(const Role& vm, const pb::Outage& outage) {
     case pb::Outage::HOST_LOST:
       return cause_of_lost_host(vm, outage);
     case pb::Outage::HOST_FROZEN:
-      return draft_for(blame_.for_freeze(node, start, end_of(outage)),
-                       name_of(node) + " did not run its guests for a while.", start);
+      return cause_of_freeze(outage);
     case pb::Outage::PAGE_WAIT:
       return cause_of_page_wait(vm, outage);
     case pb::Outage::STORAGE:
@@ -153,6 +154,23 @@ std::int64_t Inquiry::end_of_lease(std::int64_t time) const {
   return history_.event_time(history_.plain_time(time) + length - margin);
 }
 
+Duration Inquiry::time_beyond_lease(const Role& vm, std::int64_t time) const {
+  if (!vm.is_vm || vm.row == nullptr || pauses_when_isolated(state_, *vm.row)) return 0;
+  return history_.lease_length(time) - history_.role_lease_length(time);
+}
+
+Draft& Inquiry::cause_of_freeze(const pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  Verdict verdict = blame_.for_freeze(node, start, end_of(outage));
+  // A guest that its node ended after the freeze is dated by its last write, which is earlier.
+  if (verdict.is_empty() && !outage.resumed_in_place()) {
+    verdict = blame_.for_harm(Harm::kFreezes, node, nullptr, start,
+                              blame_.after(start, history_.role_lease_length(start)));
+  }
+  return draft_for(verdict, name_of(node) + " did not run its guests for a while.", start);
+}
+
 Draft& Inquiry::cause_of_lost_host(const Role& vm, const pb::Outage& outage) {
   const NodeId node = outage.guest().node();
   const std::int64_t start = outage.start_ns();
@@ -177,7 +195,8 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, const pb::Outage& outage) {
   // The guest may have stopped earlier, and its node's measurement of that died with the node.
   if (const Verdict quorum = blame_.for_lost_quorum(struck - 1);
       !quorum.causes.empty() && !is_unclustered) {
-    const std::int64_t stopped = end_of_lease(history_.event_time(quorum.causes.back()->start));
+    const std::int64_t lost = history_.event_time(quorum.causes.back()->start);
+    const std::int64_t stopped = blame_.after(end_of_lease(lost), time_beyond_lease(vm, lost));
     if (stopped < struck) return draft_for(quorum, "", stopped);
   }
   for (const Suspect* other : blame_.active(struck, struck)) {

@@ -139,10 +139,13 @@ void Inquiry::add_unrecorded_outages() {
     }
     if (stoppage.draft == nullptr) continue;
     if (stoppage.cause == pb::Outage::LEASE_EXPIRED) {
-      // The lease of a role without a VM does not include the resiliency period.
-      if (!role.is_vm) stoppage.since -= end_of_lease(now_) - now_ - history_.role_lease_length(now_);
+      // A VM is counted from the earliest end of its lease, and another role from the latest.
+      if (!role.is_vm)
+        stoppage.since -= end_of_lease(now_) - now_ - history_.role_lease_length(now_);
+      const Duration resiliency = time_beyond_lease(role, now_);
+      stoppage.since += resiliency;
       std::vector<Setting> settings = lease_settings(now_);
-      settings.resize(2);
+      if (resiliency == 0) settings.resize(2);
       const bool has_stopped = stoppage.since <= now_;
       if (!has_stopped && evidence_.condition == Condition::kStopped) continue;
       remark(*stoppage.draft, std::min(stoppage.since, now_),

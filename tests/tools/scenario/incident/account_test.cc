@@ -170,7 +170,7 @@ TEST(Account, CountsAVmThatEndedWithoutQuorumFromTheEndOfItsLease) {
   EXPECT_THAT(causes_for(evidence, "db"), ElementsAre("HV02 and HV03 froze (fault 1)."));
   EXPECT_EQ(causes_for(evidence, "web"), causes_for(evidence, "db"));
   EXPECT_THAT(text_of(evidence),
-              has("db is still down after up to 29.", "SameSubnetThreshold"));
+              has("db is still down after up to 27.", "SameSubnetThreshold"));
 }
 
 TEST(Account, FollowsAVmThroughItsRenameAndDeletion) {
@@ -214,10 +214,33 @@ TEST(Account, EndsTheIncidentOfAnEvictedNode) {
     EXPECT_NE(incident.end_ns, 0) << incident.cause.text;
 }
 
-TEST(Account, DoesNotCallTheGuestsOfAnIsolatedNodeDown) {
-  EXPECT_THAT(
-      text_of(after({"fault: isolate HV02", "pause: 40s"}, "profile: 2022")),
-      AllOf(has("may have interrupted 1 VM.", "web has been unmonitored"), Not(has("still down"))));
+// These steps start a VM on HV02 whose files are all on an SMB share, and then inject the fault.
+Evidence with_vm_on_a_share(const std::string& fault) {
+  return after({R"(do: vm create mail --modelled --memory 64MiB --owner HV02 --no-disk --start
+      --folder '\\files\vms')",
+                "pause: 15s", "fault: " + fault, "pause: 40s"},
+               "profile: 2022");
+}
+
+TEST(Account, CallsAGuestOfAnIsolatedNodeDownOnlyIfItNeedsAClusterSharedVolume) {
+  EXPECT_THAT(text_of(with_vm_on_a_share("isolate HV02")),
+              AllOf(has("may have interrupted 2 VMs.", "mail has been unmonitored",
+                        "web is still down after up to 40."),
+                    Not(has("mail is still down"))));
+}
+
+TEST(Account, GivesAGuestOnAShareTheResiliencyPeriodWithoutQuorum) {
+  EXPECT_THAT(text_of(with_vm_on_a_share("link-cut all<->all")),
+              has("mail will stop within 3 min 3", "db and web are still down after up to 21."));
+}
+
+TEST(Account, BlamesTheFreezeAfterWhichANodeEndedItsGuests) {
+  for (const std::string pause : {"100ms", "400ms", "700ms"}) {
+    const Evidence evidence =
+        after({"pause: " + pause, "fault: freeze all for=20s", "pause: 30s"});
+    for (const char* vm : {"web", "db"})
+      EXPECT_THAT(causes_for(evidence, vm), ElementsAre(HasSubstr("froze (fault 1)."))) << pause;
+  }
 }
 
 TEST(Account, NamesTheLimitsOfRecovery) {

@@ -134,7 +134,7 @@ class ScenarioGenerator {
                                    : dice_.pick<std::uint64_t>({2, 3, 3, 3, 4, 5, 8});
   const std::uint64_t vms_ = dice_.between(2, 2 * nodes_);
   Duration detection_ = 750 * kMillisecond;
-  Duration lease_ = detection_;
+  Duration lease_ = 3 * kSecond;
 };
 
 // Listens to the simulated hypervisors and the volume, which know nothing of the cluster's outages.

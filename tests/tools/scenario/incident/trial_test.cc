@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/state/volumes.h"
 #include "node/incident/render.h"
 #include "tests/tools/scenario/incident/trial_run.h"
 
@@ -101,16 +102,22 @@ class Comparison {
       object(tally_.wrong, "wrong cause", one.name, interval);
   }
 
+  // A boot also reads the working set from the VM's volume.
+  Duration boot_time_of(const std::string& name) const {
+    const ClusterState& state = run_.evidence.state;
+    const pb::Vm& vm = *state.vm(name);
+    return static_cast<Duration>(state.property(ObjectKind::kVm, name, "BootTime").number()) *
+               kMillisecond +
+           time_to_pass(state, volume_of(vm), vm.owner(), vm.config().working_set_bytes());
+  }
+
   // An estimate is an upper bound. A guest executes while it boots, which is part of its outage.
   void check_length(const Interruption& one, const Gap& interval) {
     if (one.is_estimate) {
       ++tally_.estimates;
       return;
     }
-    const auto boot =
-        static_cast<Duration>(
-            run_.evidence.state.property(ObjectKind::kVm, one.name, "BootTime").number()) *
-        kMillisecond;
+    const Duration boot = boot_time_of(one.name);
     const Duration excess = interval.to - interval.from -
                             std::max(overlap(run_.gaps.at(one.name), interval),
                                      overlap(run_.waits.at(one.name), interval) +
