@@ -58,8 +58,8 @@ TEST_F(SweepModel, ComparesTheOwnerOfEverythingThatMoves) {
   expect_false_successes({{"f volume move Data --to node-3", "owner"},
                           {"f group move 'Cluster Group' --to node-3", "owner"},
                           {"f group move app --to node-3", "owner"}});
-  sweep({"--only", "2:refused"}, "f vm create new --owner node-1; f migrate new --to node-3; true",
-        1);
+  sweep({"--only", "2:refused"},
+        "f vm create new --owner node-1; f migrate new --to node-3 --type quick; true", 1);
   EXPECT_EQ(first_run().at("check"), "owner");
 }
 

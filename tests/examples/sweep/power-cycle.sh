@@ -5,6 +5,6 @@ for node in HV01 HV02 HV03; do
   if [ "$(failsim vm list --node $node -o json)" = "[]" ]; then empty=$node; fi
 done
 failsim checkpoint create web --name before-maintenance
-failsim wait 'count(node(*).state != Up) == 0'
+failsim wait 'count(node(*).state != Up) == 0' --timeout 30m
 failsim node kill "$empty"
 failsim node start "$empty"
