@@ -9,9 +9,38 @@
 #include "storage/conversion/database.h"
 #include "storage/conversion/older.pb.h"
 #include "storage/conversion/rows.h"
+#include "storage/conversion/settings.h"
 
 namespace failsim::conversion {
 namespace {
+
+TEST(OlderSettings, ThePresetBecomesTheNewestProfileAndTheSwitchesAreDropped) {
+  pb::Bootstrap bootstrap;
+  bootstrap.add_nodes()->set_id(1);
+  const std::vector<RowChange> today = ClusterState::born(bootstrap).rows();
+  std::vector<RowChange> rows = today;
+  for (const char* name : {"Realistic", "ClusterNewVms"}) {
+    pb::Bootstrap::Property& property = *bootstrap.add_properties();
+    property.set_name(name);
+    property.set_value(encode_value(Value::dword(1)).take());
+    rows.push_back({property_key(ObjectKind::kCluster, "", name), property.value()});
+  }
+  for (const ClusterState& state : {converted_state(bootstrap, {}), converted_state({}, rows)}) {
+    EXPECT_EQ(state.profile().name, "2025");
+    EXPECT_EQ(state.rows().size(), today.size() + 1);
+  }
+}
+
+TEST(OlderSettings, AProfileOutlivesThePreset) {
+  pb::Bootstrap bootstrap;
+  for (const auto& [name, value] :
+       {std::pair("Profile", Value::sz("2016")), std::pair("Realistic", Value::dword(2))}) {
+    pb::Bootstrap::Property& property = *bootstrap.add_properties();
+    property.set_name(name);
+    property.set_value(encode_value(value).take());
+  }
+  EXPECT_EQ(ClusterState::born(converted_bootstrap(bootstrap)).profile().name, "2016");
+}
 
 // Builds a store of format 7 with one node that is Up.
 class OlderStoreTest : public testing::Test {

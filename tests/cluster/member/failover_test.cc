@@ -122,25 +122,16 @@ TEST_F(FailoverStory, AnOwnerThatDoesNotHearTheLeaderLosesItsVmsOnce) {
   EXPECT_EQ(cluster.events("owner").size(), 1u);
 }
 
-// With an election timeout longer than a lease a leader outlives the leases of everybody. Those are
-// its own fault: it takes nobody down for them.
-TEST_F(FailoverStory, ALeaderWhoseOwnLeaseRanOutTakesNobodyDown) {
+TEST_F(FailoverStory, ALeaseOutlastsTheElectionsOfALongTimeout) {
   cluster.set("cluster", "", "LogElectionTimeout", Value::dword(3000));
-  for (const NodeId node : {1u, 2u, 3u}) cluster.kill(node);
-  for (const NodeId node : {1u, 2u, 3u}) cluster.restart(node);
-  ASSERT_TRUE(cluster.run_until([&] { return cluster.leader() != kNoNode; }));
   cluster.run_for(2 * kSecond);
-  const NodeId leader = cluster.leader();
-  const std::size_t changes = cluster.events("node-state").size();
   cluster.cut(1, 2);
   cluster.cut(1, 3);
   cluster.cut(2, 3);
-  cluster.run_for(1500 * kMillisecond);
+  cluster.run_for(17 * kSecond);
+  EXPECT_TRUE(cluster.executes(victim, vm));
+  cluster.run_for(kSecond);
   EXPECT_FALSE(cluster.executes(victim, vm));
-  cluster.heal();
-  cluster.run_for(2 * kSecond);
-  EXPECT_EQ(cluster.leader(), leader);
-  EXPECT_EQ(cluster.events("node-state").size(), changes);
 }
 
 TEST_F(FailoverStory, ARestartedProcessInheritsNothingUntilItIsGranted) {
@@ -154,11 +145,11 @@ TEST_F(FailoverStory, ARestartedProcessInheritsNothingUntilItIsGranted) {
   }));
 }
 
-TEST_F(FailoverStory, WithoutAQuorumGuestsAreFrozenWhenTheLeaseIsOver) {
+TEST_F(FailoverStory, WithoutAQuorumGuestsStopWhenTheLeaseIsOver) {
   cluster.cut(1, 2);
   cluster.cut(1, 3);
   cluster.cut(2, 3);
-  cluster.run_for(2 * kSecond);
+  cluster.run_for(3 * kSecond);
   for (const NodeId node : {1u, 2u, 3u}) {
     EXPECT_FALSE(cluster.executes(node, "vm" + std::to_string(node)));
   }

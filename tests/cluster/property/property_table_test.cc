@@ -153,7 +153,7 @@ TEST(PropertyTable, DocumentedLimitsAndDefaultsAreKept) {
       {ObjectKind::kVm, "VmState", 0, 65536, 0},
       {ObjectKind::kGroup, "AutoFailbackType", 0, 1, 0},
       {ObjectKind::kGroup, "FailoverPeriod", 0, 1193, 6},
-      {ObjectKind::kGroup, "FailoverThreshold", 0, 0xFFFFFFFF, 0xFFFFFFFF},
+      {ObjectKind::kGroup, "FailoverThreshold", 0, 0xFFFFFFFF, 0xFFFFFFFE},
       {ObjectKind::kGroup, "PersistentState", 0, 1, 0},
       {ObjectKind::kGroup, "Priority", 0, 3000, 2000},
       {ObjectKind::kNode, "NodeWeight", 0, 1, 1},

@@ -130,7 +130,7 @@ TEST_F(Groups, AVmThatIsBeingResetIsStillThere) {
   ASSERT_EQ(ask(reset).code(), 0u);
   ASSERT_EQ(state.vm("db")->want(), pb::GUEST_ABSENT);
   EXPECT_EQ(static_cast<Code>(migrate("web", 2).code()), Code::kNoPossibleOwner);
-  EXPECT_NE(migrate("big", 2).code(), 0u) << "the memory of db is not free";
+  EXPECT_NE(migration_error("big", 2).find("of memory free"), std::string::npos);
 }
 
 // From seed 1405670 of the search. A shutdown has no step in which the VM is stopped and waits.
@@ -152,7 +152,7 @@ TEST_P(StoppedForAMove, AVmKeepsItsPlaceUntilItStartsAgain) {
   ASSERT_EQ(state.vm("db")->want(), pb::GUEST_ABSENT);
   ASSERT_EQ(state.vm("db")->owner(), 2u);
   EXPECT_EQ(static_cast<Code>(migrate("web", 2).code()), Code::kNoPossibleOwner);
-  EXPECT_NE(migrate("big", 2).code(), 0u) << "the memory of db is not free";
+  EXPECT_NE(migration_error("big", 2).find("of memory free"), std::string::npos);
 
   for (int i = 0; i < 3 && state.vm("db")->owner() == 2; ++i) step("db");
   ASSERT_EQ(state.vm("db")->owner(), 4u);

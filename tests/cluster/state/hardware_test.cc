@@ -152,7 +152,7 @@ TEST_F(Hardware, AVmMovesOnlyToNodesWithTheSwitchesOfAllItsAdapters) {
   run("switch add lan --node node-3");
   expect_refused("switch add LAN --node node-3", Code::kAlreadyExists);
   run("adapter add web --switch Lan");
-  EXPECT_NE(migrate("web", 2).message().find("'lan'"), std::string::npos);
+  EXPECT_NE(migration_error("web", 2).find("'lan'"), std::string::npos);
   const pb::Reply reply = migrate("web", 3);
   EXPECT_EQ(reply.code(), 0u) << reply.message();
 }

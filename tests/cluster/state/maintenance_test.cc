@@ -122,18 +122,26 @@ TEST_F(MaintenanceTest, AMoveThatCannotEndThereGoesOnWhereItWas) {
 TEST_F(MaintenanceTest, AVmThatIsOffChangesItsOwnerAtOnce) {
   ASSERT_EQ(method("web", VmMethod::kSave), Code::kOk);
   finish("web");
-  const pb::Reply reply = migrate("web", 4);
+  EXPECT_EQ(static_cast<Code>(migrate("web", 4).code()), Code::kInvalidState);
+  pb::Request move;
+  move.mutable_move_group()->set_group("web");
+  move.mutable_move_group()->set_target(4);
+  const pb::Reply reply = ask(move);
   ASSERT_EQ(reply.code(), 0u) << reply.message();
   EXPECT_EQ(state.vm("web")->owner(), 4u);
   EXPECT_TRUE(state.vm("web")->has_saved_state());
   EXPECT_TRUE(state.task(reply.task())->complete());
 }
 
-TEST_F(MaintenanceTest, AVmIsStartedWhereThereIsRoom) {
+TEST_F(MaintenanceTest, OnlyItsRoleStartsAVmWhereThereIsRoom) {
   ASSERT_EQ(method("web", VmMethod::kTurnOff), Code::kOk);
   finish("web");
   run_vm("big", 1, 900);
-  ASSERT_EQ(method("web", VmMethod::kStartUp), Code::kOk);
+  EXPECT_EQ(method("web", VmMethod::kStartUp), Code::kNoSystemResources);
+  pb::Request online;
+  online.mutable_online_group()->set_group("web");
+  planner::choose_place(state, online);
+  ASSERT_EQ(ask(online).code(), 0u);
   EXPECT_EQ(state.vm("web")->owner(), 2u);
 }
 

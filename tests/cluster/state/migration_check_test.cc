@@ -30,9 +30,7 @@ class Check : public SmallCluster {
     EXPECT_EQ(found[0].error.message, sentence);
     EXPECT_FALSE(found[0].error.next.empty());
     EXPECT_EQ(check_return(found), returns);
-    const pb::Reply reply = migrate("web", 2);
-    EXPECT_EQ(reply.message(), sentence) << "migrate refuses with the same words";
-    EXPECT_NE(reply.code(), 0u);
+    EXPECT_EQ(migration_error("web", 2), sentence) << "migrate fails with the same words";
   }
 };
 

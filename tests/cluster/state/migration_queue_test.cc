@@ -179,7 +179,7 @@ TEST_F(Queue, WhatHasChangedWhileItWaitedEndsItWhenItsTurnComes) {
   ASSERT_EQ(set(ObjectKind::kNode, "node-3", "ProcessorProfile", "2").code(), 0u);
   ASSERT_TRUE(abort(first));
   EXPECT_EQ(job_state(second), JobState::kException);
-  EXPECT_EQ(phase("b"), MigrationState::kNoMigration) << "it has never begun";
+  EXPECT_EQ(phase("b"), MigrationState::kFailure) << "it has failed in Setup";
   EXPECT_EQ(task(second).job().phase(), static_cast<std::uint32_t>(MigrationState::kFailure));
   EXPECT_EQ(reason("b"), "E_FAIL");
   EXPECT_NE(task(second).error_message().find("x86-64-v4"), std::string::npos);

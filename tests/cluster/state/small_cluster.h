@@ -67,6 +67,11 @@ class SmallCluster : public testing::Test {
     request.mutable_migrate()->set_target(target);
     return ask(request);
   }
+  // Returns the error of a migration that is refused or fails at once, and otherwise nothing.
+  std::string migration_error(const std::string& vm, NodeId target) {
+    const pb::Reply reply = migrate(vm, target);
+    return reply.code() != 0 ? reply.message() : state.task(reply.task())->error_message();
+  }
   pb::Reply cancel(const std::string& vm) {
     pb::Request request;
     request.mutable_cancel_migration()->set_vm(vm);

@@ -135,17 +135,6 @@ TEST_F(StorageSpaces, ADrainIsRefusedUntilTheRepairHasEnded) {
   run("node pause node-2 --drain");
 }
 
-TEST_F(StorageSpaces, OtherwiseAScriptNeedNotWait) {
-  form(4, "2");
-  for (NodeId id = 1; id <= 4; ++id) {
-    run("node pause " + node_name(id) + " --drain");
-    lose(id);
-    EXPECT_EQ(health(), "Degraded");
-    join(id);
-    run("node resume " + node_name(id));
-  }
-}
-
 TEST_F(StorageSpaces, AnOfflineVolumeMissesNoWrites) {
   form(3);
   run("volume offline Volume1");

@@ -223,7 +223,7 @@ TEST_F(ApiTest, AControlCodeReturnsANumber) {
 TEST_F(ApiTest, ACheckTellsAllThatFailsAndAsksForNothing) {
   EXPECT_EQ(send("POST", "/v1/vms/web/check-migration", R"({"to":"node-2"})"), 200u);
   EXPECT_EQ(answer().at("is_migratable"), false);
-  EXPECT_EQ(answer().at("return_value").at("value").to_number<int>(), 2);
+  EXPECT_EQ(answer().at("return_value").at("value").to_number<int>(), 5) << "the VM is off";
   EXPECT_GE(answer().at("failed_checks").as_array().size(), 2u);
   EXPECT_TRUE(node_.asked.empty());
   EXPECT_EQ(send("POST", "/v1/vms/none/check-migration", R"({"to":"node-2"})"), 404u);

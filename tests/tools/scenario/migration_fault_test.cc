@@ -102,7 +102,7 @@ TEST(Outages, HaveTheirCauseAndSayWhetherTheGuestRestarted) {
       {"- do: node kill node-1\n", pb::Outage::HOST_LOST, true},
       {"- fault: power-off node-1\n", pb::Outage::HOST_LOST, true},
       {"- fault: freeze node-1 for=300ms\n", pb::Outage::HOST_FROZEN, false},
-      {"- fault: freeze node-2,node-3 for=5s\n", pb::Outage::LEASE_EXPIRED, false},
+      {"- fault: freeze node-2,node-3 for=5s\n", pb::Outage::LEASE_EXPIRED, true},
       {"- fault: guest-crash web\n", pb::Outage::GUEST_FAILURE, true},
       {"- do: guest hang web\n- pause: 2s\n- do: guest recover web\n", pb::Outage::GUEST_FAILURE,
        false},
@@ -148,7 +148,7 @@ TEST(Outages, OfAnIsolatedNodeAreWithdrawnIfItsGuestKeptRunning) {
   expect_verdict(
       "- do: property set cluster ResiliencyLevel 2\n- do: property set cluster "
       "ResiliencyDefaultPeriod 60\n"
-      "- pause: 2s\n- fault: isolate node-1 for=5s\n- pause: 4s\n"
+      "- pause: 2s\n- fault: isolate node-1 for=2s\n- pause: 1500ms\n"
       "- expect: outage(web/1).is_estimate and vm(web).executing\n"
       "- expect: not outage(web/1).exists\n  within: 5s\n");
 }

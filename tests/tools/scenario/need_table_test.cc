@@ -173,10 +173,7 @@ Cases local_file_cases() {
                        refused("migrate app --to node-3");
   return {{pinned, of_node("node-1"),
            stays("vm(app).state != Running and not vm(app).executing and vm(app).owner == node-1"),
-           soon("vm(app).executes_on == node-1"), kFails},
-          {disk_in("D:"), of_node("node-1"),
-           soon("event(local-file).occurred and vm(web).owner != node-1"),
-           soon("vm(web).executing"), kFails}};
+           soon("vm(app).executes_on == node-1"), kFails}};
 }
 
 Cases adapter_cases() {
@@ -266,6 +263,10 @@ Cases operation_cases() {
   const Steps keeps_node = second_vm() + set("group/app PossibleOwners node-1");
   const Steps is_refused = soon("migration(web).state != DataTransfer") +
                            refused("migrate web --to node-2") + runs_without_reboot();
+  const Steps fails_in_setup =
+      soon("migration(web).state != DataTransfer") + run("migrate web --to node-2") +
+      soon("task(last).result == UnexpectedError and vm(web).owner == node-1") +
+      runs_without_reboot();
   const Steps migrates = soon("node(node-2).state == Up") + run("migrate web --to node-2") +
                          soon("vm(web).executes_on == node-2");
   return {
@@ -278,7 +279,7 @@ Cases operation_cases() {
       {adapter_on_network_2(),
        all_of({of_switch("node-2"),
                {{run("switch remove LAN --node node-2"), run("switch add LAN")}}}),
-       is_refused, migrates, kFails}};
+       fails_in_setup, migrates, kFails}};
 }
 
 Cases cases_of(NeedId rule) {

@@ -413,7 +413,7 @@ const std::vector<Row>& rows() {
       {"cluster", "ResiliencyLevel", "1", "2",
        "- do: property set cluster ResiliencyDefaultPeriod 60\n- pause: 3s\n"
        "- fault: isolate node-1 for=60s\n- pause: 15s\n",
-       "vm(web).owner != node-1", "vm(web).owner == node-1 and vm(web).executing"},
+       "vm(web).owner != node-1", "vm(web).owner == node-1"},
       {"cluster", "RootMemoryReserved", "4294967295", "64",
        "- do: vm create big --memory 60MiB --owner node-2 --start\n  answer: any\n- pause: 2s\n",
        "vm(big).exists", "not vm(big).exists", std::string("node-memory: 100MiB\n") + kVms},

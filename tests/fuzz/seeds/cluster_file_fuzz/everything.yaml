@@ -1,5 +1,6 @@
 failsim-cluster: 1
 name: all
+profile: fast
 witness: cloud
 sites: [East, "West: #2"]
 networks: [LAN, "1"]

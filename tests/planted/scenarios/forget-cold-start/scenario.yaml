@@ -1,7 +1,7 @@
 failsim: 2
 seed: 60124006973842
 nodes: 5
-settings: {SameSubnetDelay: 250, SameSubnetThreshold: 3}
+settings: {LogElectionTimeout: 125, SameSubnetDelay: 250, SameSubnetThreshold: 3}
 vms:
   vm-3: {memory: 512KiB, dirty-rate: 256KiB/s, working-set: 256KiB, pattern: sequential, fill: zero, owner: node-5}
 recovery: 0s

@@ -2,7 +2,7 @@ failsim: 2
 seed: 177302272945135
 nodes: 3
 leader: node-1
-settings: {SameSubnetDelay: 250, SameSubnetThreshold: 4}
+settings: {LogElectionTimeout: 125, SameSubnetDelay: 250, SameSubnetThreshold: 4}
 vms:
   vm-2: {memory: 640MiB, owner: node-3, dirty-rate: 320MiB/s, working-set: 320MiB, pattern: sequential, fill: zero, modelled: true}
 recovery: 0s

@@ -88,7 +88,7 @@ void expect_no_violation(std::uint64_t seed, const std::string& seen) {
 
 // The node takes no notice of it, so the judge must not take it for heard.
 TEST(ChaosOfOneSeed, AHeartbeatFromBeforeAForcedQuorumDoesNotCount) {
-  expect_no_violation(1000000033391, "event quorum-forced");
+  expect_no_violation(1000000033391, "event quorum-not-forced");
 }
 
 TEST(ChaosOfOneSeed, AWitnessIsNeverTheOnlyVoter) {

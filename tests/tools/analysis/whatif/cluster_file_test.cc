@@ -110,12 +110,12 @@ vms:
 )"),
             R"(failsim-cluster: 1
 name: failsim
+profile: "2019"
 witness: share
 networks: [LAN, Cluster]
 
 settings:
   DynamicQuorum: 0
-  Profile: "2019"
   ResiliencyDefaultPeriod: 120
   RootMemoryReserved: 4294967295
 
@@ -127,6 +127,19 @@ vms:
   db: {owner: HV02, memory: 1536MiB, state: off, AntiAffinityClassNames: [sql]}
   web: {owner: HV01, memory: 16GiB, grown-to: 20GiB, AntiAffinityClassNames: [sql, dc], Priority: 3000}
 )");
+}
+
+TEST(ClusterFile, HasTheProfileOfTheOptionThenItsOwnThenTheNewest) {
+  const auto profile_of = [](const std::string& more, const ProfileChoice& choice) {
+    return read_cluster_file(three_nodes(more), 0, choice).cluster.value().state.profile().name;
+  };
+  EXPECT_EQ(profile_of("", {}), "fast");
+  EXPECT_EQ(profile_of("", {.is_realistic = true}), "2025");
+  EXPECT_EQ(profile_of("realistic: true", {}), "2025");
+  EXPECT_EQ(profile_of("profile: fast", {.is_realistic = true}), "fast");
+  EXPECT_EQ(profile_of("settings: {Profile: 2016}\nrealistic: true", {}), "2016");
+  EXPECT_EQ(profile_of("profile: 2016", {.given = find_profile("2019")}), "2019");
+  EXPECT_EQ(profile_of("settings: {Realistic: 2}", {}), "2025") << "an export of 0.5.0";
 }
 
 TEST(ClusterFile, WarnsOfWhatItCannotTakeAsItIs) {
@@ -175,22 +188,22 @@ TEST(ClusterFile, ANodeThatIsDownKeepsItsVoteWithoutDynamicQuorum) {
 TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
   const std::vector<std::array<std::string, 3>> mistakes = {
       {"Priority:", "Prioritty:",
-       "f:36:5: The key \"Prioritty\" is unknown. Did you mean \"Priority\"?"},
+       "f:37:5: The key \"Prioritty\" is unknown. Did you mean \"Priority\"?"},
       {"owner: HV01", "owner: HV1",
-       "f:34:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
-      {"    memory: 16GiB\n", "", "f:33:3: db: Its memory is missing."},
-      {"16GiB", "65GiB", "f:33:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
+       "f:35:5: owner: There is no node \"HV1\". Did you mean \"HV01\"?"},
+      {"    memory: 16GiB\n", "", "f:34:3: db: Its memory is missing."},
+      {"16GiB", "65GiB", "f:34:3: HV01 has 65536 MiB of memory free and the VM needs 66560 MiB."},
       {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
-      {"  old:", "  WEB:", "f:43:3: \"web\" is given twice; keys are not case-sensitive."},
+      {"  old:", "  WEB:", "f:44:3: \"web\" is given twice; keys are not case-sensitive."},
       {"  old:", "  \xC3\xA9: {}\n  e\xCC\x81:", "their Unicode form (NFC or NFD) is ignored."},
-      {"ä", "\x81", "f:16:1: This line is not UTF-8, UTF-16 or Windows-1252. Save it as UTF-8."},
+      {"ä", "\x81", "f:17:1: This line is not UTF-8, UTF-16 or Windows-1252. Save it as UTF-8."},
       {"16GiB", "16",
-       "f:35:5: memory: \"16\" has no unit, so it would mean bytes. Did you mean 16GiB"},
+       "f:36:5: memory: \"16\" has no unit, so it would mean bytes. Did you mean 16GiB"},
       {"16GiB", "1,500 GB", "is ambiguous: the comma may separate thousands or decimals."},
       {"memory: 8GiB", "memory: 8GiB, MemoryStartup: 9GiB", "means the same as \"memory\"."},
       {"[HV01, HV02]", "HV01, HV02", "Between braces a comma ends a value"},
       {"state: saved", "state: saved, MemoryAssigned: 1GiB", "The VM is saved, so it cannot have"},
-      {"settings:\n  Dyn", "profile: 2019\nsettings:\n  Profile: '2016'\n  Dyn",
+      {"settings:\n  Dyn", "settings:\n  Profile: '2016'\n  Dyn",
        "have another Profile"},
       {"failsim-cluster", "Our cluster\nfailsim-cluster", "If it is a title, begin it with #."},
       {"failsim-cluster", "failsim", "f:1:1: This is not a cluster file"},

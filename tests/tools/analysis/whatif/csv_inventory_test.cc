@@ -95,7 +95,7 @@ TEST(CsvInventory, CombinesTheFilesOfVmsNodesAndHostsInAnyOrder) {
       read_cluster_input({{"v", csv_of_get_vm()}, nodes, hosts}, 64 * kGibibyte);
   ASSERT_EQ(joined_lines(input.problems), "");
   const std::string text = to_cluster_file(input.cluster->state, input.cluster->names);
-  for (const char* line : {"name: PROD\n", "Profile: \"2019\"\n", "HV01: {memory: 64GiB,",
+  for (const char* line : {"name: PROD\n", "profile: \"2019\"\n", "HV01: {memory: 64GiB,",
                            "HV02: {memory: 512GiB,", "state: paused, NodeWeight: 0}"}) {
     EXPECT_NE(text.find(line), std::string::npos) << line << text;
   }

@@ -42,7 +42,7 @@ TEST_F(CrowdStory, SixteenThatAreLostAtOnceAreOneViewAndOnePlan) {
   const raft::Raft& log = world().member(leader()).log();
   const Index before = log.last_index();
   for (NodeId node = first; node < first + 16; ++node) world().power_off(node);
-  pass(2 * kSecond);
+  pass(4 * kSecond);
 
   std::map<Duration, int> views;  // how many nodes were called Down at a time
   std::vector<int> plans;         // how many VMs each has placed

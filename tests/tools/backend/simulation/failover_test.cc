@@ -9,6 +9,7 @@ class Failover : public Story {
  protected:
   // Three heartbeats of 250 ms.
   static constexpr Duration kDetection = 750 * kMillisecond;
+  static constexpr Duration kLease = 3 * kSecond;
 
   void begin_with_vm() {
     begin();
@@ -39,7 +40,7 @@ TEST_F(Failover, WithoutEvidenceTheLeaseIsWaitedFor) {
   world().kill(owner_);
   const Duration duration = time_until_runs_elsewhere();
   EXPECT_GE(world().now(), lease_until);
-  EXPECT_LT(duration, 3 * kDetection);
+  EXPECT_LT(duration, kLease + kDetection);
   expect_alive("web", owner("web"));
 }
 
@@ -49,17 +50,31 @@ TEST_F(Failover, AnIsolatedOwnerStopsBeforeTheNextOneStarts) {
     if (other != owner_) world().partition({owner_}, {other});
   }
   wait(
-      "its lease is over", [this] { return stands_still("web"); }, 2 * kDetection);
+      "its lease is over", [this] { return stands_still("web"); }, kLease);
   const Time stopped = world().now();
   EXPECT_EQ(owner("web"), owner_) << "not given away yet";
   time_until_runs_elsewhere();
   EXPECT_GT(world().now(), stopped);
-  EXPECT_TRUE(world().process(owner_)->host().has_guest("web")) << "frozen, kept in memory";
+  EXPECT_FALSE(world().process(owner_)->host().has_guest("web")) << "it ends with its lease";
   world().network().heal_all();
-  wait("the old guest is destroyed",
-       [this] { return !world().process(owner_)->host().has_guest("web"); });
   expect_alive("web", owner("web"));
 }
+
+class SilentLeader : public Story, public testing::WithParamInterface<std::uint64_t> {};
+
+TEST_P(SilentLeader, InterruptsNoVmOnAnotherNode) {
+  WorldConfig config;
+  config.seed = GetParam();
+  begin(config);
+  const NodeId lost = leader();
+  const NodeId healthy = node_beside({lost});
+  run_vm("web", healthy);
+  world().power_off(lost);
+  EXPECT_FALSE(world().run_until([this] { return stands_still("web"); }, 10 * kSecond));
+  EXPECT_TRUE(state().vm("web")->outages().empty());
+}
+
+INSTANTIATE_TEST_SUITE_P(Seeds, SilentLeader, testing::Range<std::uint64_t>(1, 21));
 
 TEST_F(Failover, AShortIsolationCostsNothing) {
   begin_with_vm();
@@ -124,11 +139,11 @@ TEST_F(Failover, EverybodyStoppedAtOnceIsNobodysDeath) {
   for (const NodeId node : world().nodes()) world().cont(node);
   pass(5 * kSecond);
   EXPECT_EQ(owner("web"), owner_);
-  EXPECT_TRUE(changes("owner", "web", since).empty());
+  EXPECT_TRUE(changes("node-state", node_name(owner_), since).empty());
   expect_alive("web", owner_);
 }
 
-TEST_F(Failover, WithoutAQuorumGuestsFreezeAndGoOnWhenItReturns) {
+TEST_F(Failover, WithoutAQuorumGuestsEndAndBootWhenItReturns) {
   begin_with_vm();
   const std::uint64_t boot = state().vm("web")->boot_id();
   for (const NodeId one : world().nodes()) {
@@ -139,8 +154,8 @@ TEST_F(Failover, WithoutAQuorumGuestsFreezeAndGoOnWhenItReturns) {
   pass(15 * kSecond);
   EXPECT_TRUE(stands_still("web"));
   world().network().heal_all();
-  wait("it thaws", [this] { return executes("web", owner_); });
-  EXPECT_EQ(state().vm("web")->boot_id(), boot) << "nothing of its memory is lost";
+  wait("it boots", [this] { return executes("web", owner_); });
+  EXPECT_EQ(state().vm("web")->boot_id(), boot + 1);
   expect_alive("web", owner_);
 }
 

@@ -201,14 +201,13 @@ TEST_F(BrokenMove, TargetDiesAfterCompleteAndTheVmIsRestarted) {
   EXPECT_TRUE(last_job("web").restarted_elsewhere());
 }
 
-TEST_F(BrokenMove, WithoutAQuorumTheGuestStaysFrozenUntilItReturns) {
+TEST_F(BrokenMove, WithoutAQuorumTheGuestStaysStoppedUntilItReturns) {
   migrate_until(MigrationState::kMove);
   wait("the source has paused", [this] { return source_is_paused(); });
   world().partition({leader_}, {source_, target_});
   world().partition({source_}, {target_});
-  pass(20 * kSecond);
-  EXPECT_TRUE(stands_still("web"));
-  EXPECT_TRUE(source_is_paused()) << "no timer resumes it";
+  EXPECT_FALSE(world().run_until([this] { return !stands_still("web"); }, 20 * kSecond))
+      << "no timer resumes it";
   world().network().heal_all();
   wait_for_task(job_);
   pass(kSecond);

@@ -280,7 +280,7 @@ TEST_F(Migration, ASecondOneOfTheSameVmIsRefused) {
   EXPECT_EQ(owner("web"), target);
 }
 
-TEST_F(Migration, WithoutRoomOnTheTargetIsRefusedAndChangesNothing) {
+TEST_F(Migration, WithoutRoomOnTheTargetFailsAndLeavesTheVmRunning) {
   WorldConfig config;
   config.node_memory_bytes = 6 * kMebibyte;
   begin(config);
@@ -288,7 +288,8 @@ TEST_F(Migration, WithoutRoomOnTheTargetIsRefusedAndChangesNothing) {
   const NodeId target = node_beside({source});
   run_vm("web", source);
   run_vm("shop", target);
-  EXPECT_EQ(static_cast<Code>(migrate("web", target).code()), Code::kNoSystemResources);
+  const TaskId job = migrate("web", target).task();
+  EXPECT_EQ(static_cast<Code>(state().task(job)->error()), Code::kNoSystemResources);
   expect_alive("web", source);
 }
 

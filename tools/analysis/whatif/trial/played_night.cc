@@ -12,6 +12,7 @@ namespace failsim::whatif {
 SimulatedCluster::Played SimulatedCluster::play_night(const std::vector<NodeId>& nodes,
                                                       Duration reboot_time) {
   const Time begin = world_.now();
+  Duration joining = 0;  // The reboot time of a prediction includes it.
   const auto await = [this](const std::string& what, const std::function<bool()>& is_done) {
     for (const Time limit = world_.now() + kHour; answered_ < asked_ || !is_done();) {
       if (world_.now() > limit) throw std::runtime_error(what + " does not end.");
@@ -33,7 +34,9 @@ SimulatedCluster::Played SimulatedCluster::play_night(const std::vector<NodeId>&
     world_.leave(node);
     world_.run_for(reboot_time);
     world_.start(node);
+    const Time started = world_.now();
     await("A reboot", [&] { return state().node(node)->state() == pb::NODE_UP; });
+    joining += world_.now() - started;
     request.mutable_resume_node()->set_node(node);
     request.mutable_resume_node()->set_failback(pb::FAILBACK_IMMEDIATE);
     ask(request);
@@ -42,7 +45,7 @@ SimulatedCluster::Played SimulatedCluster::play_night(const std::vector<NodeId>&
     });
   }
   if (!world_.checker().violations().empty()) throw std::runtime_error("An invariant is violated.");
-  return {places_in(state()), world_.now() - begin};
+  return {places_in(state()), world_.now() - begin - joining};
 }
 
 std::map<std::string, std::vector<pb::Outage>> SimulatedCluster::interruptions() const {
