@@ -37,7 +37,8 @@ def test_a_mounted_disk_keeps_its_format_and_its_files(lab):
         $volume = Mount-VHD C:\data.vhdx -ReadOnly -Passthru | Get-Disk | Get-Partition | Get-Volume
         Optimize-VHD C:\data.vhdx -Mode Full
         "$($volume.DriveLetter) $($volume.FileSystemLabel)"
-        """) == ["G:\\", r"'C:\data.vhdx' is in use.", "False", "G data"]
+        """) == ["G:\\", "The operation cannot be performed while the object is in use.",
+                 r"'C:\data.vhdx' is in use.", "False", "G data"]
     assert lab.script(r"Get-Content G:\note.txt; (Get-CimInstance Win32_LogicalDisk).DeviceID") == ["kept", "C:", "G:"]
 
 

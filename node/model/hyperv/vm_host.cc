@@ -32,24 +32,14 @@ Value performance_option(const Object& host) {
   return setting_of_host(host, "EnableCompression").number();
 }
 
-bool imitates_release(const Object& host) {
-  return windows_release(host.state()).profile == host.state().profile().name;
-}
-
 std::uint64_t newest_version(const Object& host) {
   const std::uint64_t highest = setting_of_host(host, "ConfigurationVersionMaximum").number();
-  if (!imitates_release(host)) return highest;
   return std::min(highest, std::max<std::uint64_t>(
                                windows_release(host.state()).vm_version,
                                setting_of_host(host, "ConfigurationVersionMinimum").number()));
 }
 
-Value default_version(const Object& host) {
-  const PropertySpec& spec = *lookup(ObjectKind::kVm, "ConfigurationVersion").value();
-  return std::to_string(imitates_release(host) ? newest_version(host)
-                                               : default_value(spec).number()) +
-         ".0";
-}
+Value default_version(const Object& host) { return std::to_string(newest_version(host)) + ".0"; }
 
 Value supported_versions(const Object& host) {
   std::vector<std::string> versions;
