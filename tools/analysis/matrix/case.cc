@@ -289,7 +289,7 @@ class Run {
   // What is over by itself ends by itself.
   void wait_for_the_faults() {
     const bool is_term = !case_.disturbance->term.empty();
-    const Duration longest = is_term ? 4 * kSecond : 70 * kSecond;
+    const Duration longest = is_term ? 7 * kSecond : 70 * kSecond;
     sim::World& world = stage_.world();
     const Time end = world.now() + longest;
     world.queue().after(kWritesLast, [this] { stage_.writer().stop(); });

@@ -7,9 +7,14 @@
 namespace failsim::matrix {
 namespace {
 
-// Long enough for whoever is left to decide.
-const std::string kDead = " for=3s";
-const std::string kCut = " for=3s";
+// These outlast an election and the lease of 3 s that a new leader waits for, so whoever is left
+// can decide.
+const std::string kDead = " for=6s";
+const std::string kCut = " for=6s";
+// No lease depends on these faults.
+const std::string kShort = " for=3s";
+// This and the election that follows it end before a lease expires.
+const std::string kBrief = " for=1500ms";
 // Longer than the limit of Move: what waits for it is given up.
 const std::string kLong = " for=12s";
 
@@ -17,10 +22,11 @@ struct Side {
   std::string name;
   std::string node;  // in orders
   Loss loss;
+  Loss brief_loss;
 };
-const std::array<Side, 3> kSides = {{{"source", "SOURCE", Loss::kSource},
-                                     {"target", "TARGET", Loss::kTarget},
-                                     {"leader", "LEADER", Loss::kLeader}}};
+const std::array<Side, 3> kSides = {{{"source", "SOURCE", Loss::kSource, Loss::kSourceBriefly},
+                                     {"target", "TARGET", Loss::kTarget, Loss::kTargetBriefly},
+                                     {"leader", "LEADER", Loss::kLeader, Loss::kLeader}}};
 
 class Table {
  public:
@@ -37,7 +43,7 @@ class Table {
     rows_.push_back({"cancel, nobody to order it",
                      Loss::kControl,
                      Ask::kCancel,
-                     {"link-cut all<->all class=control" + kCut}});
+                     {"link-cut all<->all class=control" + kBrief}});
   }
   void add_processes() {
     for (const Side& side : kSides) {
@@ -45,9 +51,10 @@ class Table {
       add("kill " + side.name + " unseen", side.loss,
           "kill " + side.node + " evidence=silent" + kDead);
       add("power-off " + side.name, side.loss, "power-off " + side.node + kDead);
-      // Below the detection time of 750 ms, and above it.
+      // Below the detection time of 750 ms, below the lease of 3 s, and above both.
       add("stop " + side.name + " 500ms", Loss::kMoment, "freeze " + side.node + " for=500ms");
-      for (const std::string time : {"1s", "10s", "60s"}) {
+      add("stop " + side.name + " 1s", side.brief_loss, "freeze " + side.node + " for=1s");
+      for (const std::string time : {"4s", "10s", "60s"}) {
         add("stop " + side.name + " " + time, side.loss, "freeze " + side.node + " for=" + time);
       }
       add("isolate " + side.name, side.loss, "isolate " + side.node + kCut);
@@ -60,20 +67,18 @@ class Table {
     for (const auto& [way, links] : ways) {
       const bool is_back = way == "to source";
       add("cut data " + way, is_back ? Loss::kDataLinkBack : Loss::kDataLink,
-          "link-cut " + links + " class=data" + kCut);
+          "link-cut " + links + " class=data" + kShort);
       add("cut all " + way, is_back ? Loss::kSidesLinkBack : Loss::kSidesLink,
           "link-cut " + links + kCut);
       add("cut control " + way, Loss::kControlLink, "link-cut " + links + " class=control" + kLong);
     }
     add_links_of("source", "SOURCE", Loss::kSourceLeader);
     add_links_of("target", "TARGET", Loss::kTargetLeader);
-    rows_.push_back({"no quorum",
-                     Loss::kQuorum,
-                     Ask::kNothing,
-                     {"isolate SOURCE" + kCut, "isolate TARGET" + kCut, "isolate THIRD" + kCut}});
+    add_isolation_of_all("no quorum", Loss::kQuorum, kCut);
+    add_isolation_of_all("no quorum briefly", Loss::kQuorumBriefly, kBrief);
   }
   void add_resources() {
-    add("no memory", Loss::kMemory, "memory-pressure TARGET bytes=1TiB" + kCut);
+    add("no memory", Loss::kMemory, "memory-pressure TARGET bytes=1TiB" + kShort);
     add("volume refuses", Loss::kVolume, "volume-fail" + kLong);
     add("volume stalls", Loss::kVolume, "volume-stall" + kLong);
     add("volume dies", Loss::kVolume, "volume-restart");
@@ -85,7 +90,7 @@ class Table {
     add("disk full at leader", Loss::kLeader, "disk-fail LEADER" + full);
   }
   void add_terms() {
-    add_term("loop hangs here", Loss::kPasser, "1*delay(2s)");
+    add_term("loop hangs here", Loss::kPasser, "1*delay(4s)");
     add_term("message lost here", Loss::kNothing, "1*return(DROP)");
     add_term("disk full here", Loss::kPasserDisk, "1*return(ENOSPC)");
     add_term("no memory here", Loss::kMemory, "1*return(NO_MEMORY)");
@@ -98,6 +103,12 @@ class Table {
   }
   void add_term(std::string name, Loss loss, std::string term) {
     rows_.push_back({std::move(name), loss, Ask::kNothing, {}, std::move(term)});
+  }
+  void add_isolation_of_all(std::string name, Loss loss, const std::string& time) {
+    rows_.push_back({std::move(name),
+                     loss,
+                     Ask::kNothing,
+                     {"isolate SOURCE" + time, "isolate TARGET" + time, "isolate THIRD" + time}});
   }
   void add_links_of(const std::string& side, const std::string& node, Loss loss) {
     add("cut leader to " + side, loss, "link-cut LEADER->" + node + kCut);
@@ -131,6 +142,8 @@ std::string_view name(Loss loss) {
   constexpr std::array<std::string_view, kLosses> kNames = {
       "nothing is lost",
       "a node freezes for less than the detection time",
+      "the source freezes for less than its lease",
+      "the target freezes for less than its lease",
       "the source is lost",
       "the target is lost",
       "the leader is lost",
@@ -146,8 +159,9 @@ std::string_view name(Loss loss) {
       "the target runs out of memory",
       "the Cluster Shared Volume is lost",
       "quorum is lost",
+      "quorum is lost for less than a lease",
       "every control link is lost",
-      "the node at the point hangs for 2 s",
+      "the node at the point hangs for 4 s",
       "the disk of the node at the point fails"};
   return kNames[static_cast<std::size_t>(loss)];
 }

@@ -20,7 +20,9 @@ struct Sides {
 // What is lost with it: what the rules know.
 enum class Loss {
   kNothing,
-  kMoment,  // a node stands still for less than the detection time
+  kMoment,         // a node stands still for less than the detection time
+  kSourceBriefly,  // It is marked Down, but is back before its lease expires.
+  kTargetBriefly,
   kSource,  // the source dies, is taken for dead, or hears and is heard by nobody
   kTarget,
   kLeader,
@@ -36,11 +38,12 @@ enum class Loss {
   kMemory,  // of the target
   kVolume,
   kQuorum,
-  kControl,    // every control link: nobody can order anything, and pages still pass
-  kPasser,     // whoever passes the point stands still for longer than the detection time
+  kQuorumBriefly,  // It is back before the leases expire.
+  kControl,    // every control link, briefly: nobody can order anything, and pages pass
+  kPasser,     // whoever passes the point stands still for longer than its lease
   kPasserDisk  // its write at the point fails
 };
-inline constexpr std::size_t kLosses = 20;
+inline constexpr std::size_t kLosses = 23;
 std::string_view name(Loss loss);
 
 enum class Ask {

@@ -53,7 +53,8 @@ blackout, and before the guest resumes. The tables group the points into these p
 A number after an outcome is the return code of the request that disrupted the migration, such as a cancel
 request. The mark `(waits)` means that the outcome of the migration is not decided until the fault ends. Where
 a table cell lists several outcomes, the result depends on the exact point within the phase. In these runs, a
-node is declared Down after 750 ms of missed heartbeats.
+node is declared Down after 750 ms of missed heartbeats, and a lease lasts 3 s. A node ends its VMs when its lease
+expires. Unless its name gives a time, the loss of a node, of quorum or of a link to the leader lasts at least 6 s.
 
 There is one table for each position of the Raft leader: on the third node ("leader apart"), on the source node, or
 on the target node.
@@ -65,11 +66,12 @@ on the target node.
 | unseen | The supervisor does not report the killed process, so the other nodes must detect it by missed heartbeats. |
 | stop | The node process is frozen for the given time. |
 | cut data, cut control, cut all | The link between the source and target nodes drops migration traffic, control messages, or all traffic. |
+| briefly | The fault lasts 1.5 s, so no lease expires. |
 | here | The fault affects the node that reaches the named point. |
-| loop hangs | The node's event loop hangs for 2 s. |
+| loop hangs | The node's event loop hangs for 4 s. |
 | no memory | The target node has insufficient memory. |
 | volume refuses, stalls, dies | The Cluster Shared Volume rejects writes (`refuses`), stops responding (`stalls`), or has its process restarted (`dies`). |
-| cancel, nobody to order it | The migration is canceled while all control links are cut, so no leader can commit the cancel. |
+| cancel, nobody to order it | The migration is canceled while all control links are cut for 1.5 s, so no leader can commit the cancel. |
 | job terminate, job kill | A client calls the job's `RequestStateChange` method with the state `Terminate` or `Kill`. |
 | job suspend, start | The job is suspended and then resumed. |
 )";
@@ -96,7 +98,8 @@ std::string outcome_of(const Judged& one) {
   if (one.what.disturbance->ask != Ask::kNothing) {
     text += " " + (one.result.answer ? std::to_string(*one.result.answer) : std::string("?"));
   }
-  if (one.what.disturbance->loss == Loss::kQuorum && one.result.waited) text += " (waits)";
+  const Loss loss = one.what.disturbance->loss;
+  if ((loss == Loss::kQuorum || loss == Loss::kQuorumBriefly) && one.result.waited) text += " (waits)";
   return text;
 }
 

@@ -19,6 +19,7 @@ constexpr Ends kR = End::kRestarted;
 constexpr Ends kCR = End::kCompletedRestarted;
 constexpr Ends kXR = End::kCanceledRestarted;
 constexpr Ends kFR = End::kFailedRestarted;
+constexpr Ends kLost = kR | kFR;
 
 // By Phase, up to kFinished.
 using Row = std::array<Ends, 12>;
@@ -32,6 +33,7 @@ Row row_of(Loss loss) {
     //        requested     Setup    rounds   conv.    Move     blackout held     compl.        owned    follow resumed   finished
     case Loss::kNothing:
     case Loss::kMoment:
+    case Loss::kSourceBriefly:  // Its guest is still there when it returns.
       return {kC,           kC,      kC,      kC,      kC,      kC,      kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kLeader:  // the next one continues; what it had told nobody is lost
       return {kC | kN,      kC,      kC,      kC,      kC,      kC,      kC,      kC,           kC, k_,      kC,       kC};
@@ -39,6 +41,8 @@ Row row_of(Loss loss) {
       return {kR,           kR,      kR,      kR,      kR,      kR | kC, kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kTarget:  // until Complete is in the log the VM is the source's
       return {kF,           kF,      kF,      kF,      kF,      kF,      kF,      kF | kR,      kR, k_,      kR | kCR, kCR};
+    case Loss::kTargetBriefly:  // The job fails when it is Down, unless the VM is already its own.
+      return {kF,           kF,      kF,      kF,      kF,      kF,      kF,      kC,           kC, k_,      kC,       kC};
     case Loss::kDataLink:
       return {kF,           kF,      kF,      kF,      kF,      kF | kC, kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kDataLinkBack:  // The source notices only while it waits for an acknowledgement.
@@ -55,7 +59,9 @@ Row row_of(Loss loss) {
       return {kF,           kC,      kC,      kC,      kC,      kC,      kC,      kC,           kC, k_,      kC,       kC};
     case Loss::kVolume:  // a write under way keeps the guest from its pause, up to the limit of Move
       return {kC | kF,      kC | kF, kC | kF, kC | kF, kC | kF, kC,      kC,      kC,           kC, k_,      kC,       kC};
-    case Loss::kQuorum:  // nothing is decided until it returns; the data link is cut, too
+    case Loss::kQuorum:  // Both sides end their guests. An image that has not yet resumed on the target survives.
+      return {kN | kLost,   kLost,   kLost,   kLost,   kLost,   kLost,   kLost | kC, kR | kC | kCR, kR | kC | kCR, k_, kR | kCR, kCR};
+    case Loss::kQuorumBriefly:  // nothing is decided until it returns; the data link is cut, too
       return {kC | kN | kF, kC | kF, kF,      kF,      kF,      kF,      kF | kC, kF | kC,      kC, k_,      kC,       kC};
     case Loss::kControl:  // as above, with a data link; only ever beside a cancel
       return {kC | kN,      kC,      kC,      kC,      kC | kF, kC,      kC,      kC,           kC, k_,      kC,       kC};
@@ -105,6 +111,7 @@ Row row_of_post_copy(Loss loss) {
   switch (loss) {
     //        req. Setup rounds conv.    Move     blackout      held          compl.             owned    follow   resumed   finished
     case Loss::kSource:
+    case Loss::kSourceBriefly:  // The pages are given up as soon as it is Down.
       return {k_, k_, k_,       kR,      kR,      kR,           kR,           kR,                kR,      kR | kC, kC,       kC};
     case Loss::kSourceDisk:
       return {k_, k_, k_,       kR,      kR,      kR | kC,      kR | kC,      kR | kC,           kR | kC, kR | kC, kC,       kC};
@@ -120,6 +127,8 @@ Row row_of_post_copy(Loss loss) {
     case Loss::kDataLinkBack:  // the guest waits for pages until the link is back
       return {k_, k_, k_,       kF | kC, kF | kC, kF | kC,      kC,           kC,                kC,      kC,      kC,       kC};
     case Loss::kQuorum:
+      return {k_, k_, k_,       kLost,   kLost,   kLost,        kLost | kC,   kR | kC | kCR,     kR | kC | kCR, kR | kCR, kR | kCR, kCR};
+    case Loss::kQuorumBriefly:
       return {k_, k_, k_,       kF,      kF,      kF,           kF | kC,      kF | kC,           kC,      kC,      kC,       kC};
     default: {
       Row row = row_of(loss);
@@ -153,8 +162,10 @@ std::vector<Loss> losses_of(const Case& one) {
 
 // What is lost with the leader: the request, if it has told nobody.
 bool may_lose_the_request(const Case& one, Loss loss) {
-  const bool is_source = loss == Loss::kSource || loss == Loss::kSourceDisk;
-  const bool is_target = loss == Loss::kTarget || loss == Loss::kTargetDisk;
+  const bool is_source =
+      loss == Loss::kSource || loss == Loss::kSourceBriefly || loss == Loss::kSourceDisk;
+  const bool is_target =
+      loss == Loss::kTarget || loss == Loss::kTargetBriefly || loss == Loss::kTargetDisk;
   return loss == Loss::kLeader || (is_source && one.placement == Placement::kSource) ||
          (is_target && one.placement == Placement::kTarget);
 }
@@ -170,17 +181,18 @@ Ends ends_of_an_end(const Case& one, Loss loss) {
       loss == Loss::kTarget || loss == Loss::kTargetLeader || loss == Loss::kTargetDisk;
   if (is_source) return restarted | kR;
   if (is_target) return planned | kF;
+  if (loss == Loss::kQuorum) return restarted | kLost;
   // A cancel that its leader has told nobody is lost with it.
-  const bool is_unled = loss == Loss::kLeader || loss == Loss::kQuorum || loss == Loss::kControl;
+  const bool is_unled =
+      loss == Loss::kLeader || loss == Loss::kQuorumBriefly || loss == Loss::kControl;
   if (is_unled) return planned | kC | kF;
   return planned;
 }
 
 // Nobody judges a leader until there is another one: by then it may be back.
 bool is_back_in_time(const Case& one, Loss loss) {
-  return one.disturbance->name.ends_with(" 1s") &&
-         ((loss == Loss::kSource && one.placement == Placement::kSource) ||
-          (loss == Loss::kTarget && one.placement == Placement::kTarget));
+  return (loss == Loss::kSourceBriefly && one.placement == Placement::kSource) ||
+         (loss == Loss::kTargetBriefly && one.placement == Placement::kTarget);
 }
 
 // A cancel while nobody can order it. The source sends nothing from when it knows that, so in a

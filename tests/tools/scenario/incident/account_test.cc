@@ -231,7 +231,7 @@ TEST(Account, CallsAGuestOfAnIsolatedNodeDownOnlyIfItNeedsAClusterSharedVolume) 
 
 TEST(Account, GivesAGuestOnAShareTheResiliencyPeriodWithoutQuorum) {
   EXPECT_THAT(text_of(with_vm_on_a_share("link-cut all<->all")),
-              has("mail will stop within 3 min 3", "db and web are still down after up to 21."));
+              has("mail will stop within 3 min 3", "db and web are still down after up to 21 s."));
 }
 
 TEST(Account, BlamesTheFreezeAfterWhichANodeEndedItsGuests) {
