@@ -23,8 +23,8 @@ Describe 'Export' {
             Should -HaveCount 1
         $copy -like '    resources:' | Should -HaveCount 1
         "$($copy -like '  web:*')" | Should -Match ([regex]::Escape(
-                'AntiAffinityClassNames: ["it''s: #1"], PossibleOwners: [node-1, node-3], ' +
-                'Priority: 3000, SameNodeRules: [pair]}'))
+                'AntiAffinityClassNames: ["it''s: #1"], FailoverThreshold: 4294967294, ' +
+                'PossibleOwners: [node-1, node-3], Priority: 3000, SameNodeRules: [pair]}'))
     }
 
     It 'leaves no name in it on request, and what becomes of the cluster is the same' {

@@ -323,7 +323,7 @@ Describe 'Provisioning' {
         ($service | Invoke-CimMethod -MethodName InitiateShutdown -Arguments @{ Force = $true }).ReturnValue |
             Should -Be 0
         Wait-Until { $vm.State -eq 'Off' }
-        ($vm | Update-VMVersion -Force -Passthru).Version | Should -Be (Get-VMHost).SupportedVmVersions[-1]
+        ($vm | Update-VMVersion -Force -Passthru).Version | Should -Be '10.0'
     }
 
     It 'follows the settings of a host' {

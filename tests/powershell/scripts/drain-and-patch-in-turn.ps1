@@ -4,6 +4,8 @@ foreach ($node in Get-ClusterNode) {
     Suspend-ClusterNode -Name $node -Drain | Out-Null
     while ($node.DrainStatus -eq 'InProgress') { Start-Sleep -Milliseconds 200 }
     Restart-Computer -ComputerName $node -Force -Wait -For PowerShell
+    # The computer answers before its node has joined.
+    while ($node.State -in 'Down', 'Joining') { Start-Sleep -Milliseconds 200 }
     "$node is back: $($node.State), $(@($node | Get-ClusterGroup).Count) roles"
     Resume-ClusterNode $node | Out-Null
 }
