@@ -137,7 +137,7 @@ TEST_F(AsFixture, AResetRestoresTheCoreGroups) {
   for (const auto& words : commands) ASSERT_EQ(run(words).exit, 0) << words[1];
   EXPECT_EQ(number_in(object("reset"), "properties"), 2U);
   const json::array resources = array("resource list --all");
-  ASSERT_EQ(resources.size(), 2U);
+  ASSERT_EQ(resources.size(), 4U) << "The name, the address, and two service resources.";
   for (const json::value& resource : resources) {
     EXPECT_EQ(enum_name_in(resource.as_object(), "state"), "Online");
   }
