@@ -21,7 +21,8 @@ void move_paths(Change& change, const std::function<std::string(const std::strin
 // configuration, and unless `keeps_disks`, the disks that were attached without being created.
 void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& volume,
                       bool keeps_disks);
-// Gives the disk that the VM was created with a row of its own, so that it no longer follows the VM.
+// Gives the disk that the VM was created with a row of its own, so that it no longer follows the
+// VM.
 void separate_own_disk(ClusterState& state, const pb::Vm& vm);
 
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request);

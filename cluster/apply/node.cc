@@ -105,8 +105,7 @@ bool is_going_offline(const pb::Vm& vm) {
 // What a client has asked to start is none of the cluster's failovers.
 bool fails_over_by_itself(const ClusterState& state, const pb::Vm& vm,
                           const pb::Command::Failover::Assignment& assignment) {
-  const bool is_asked_for =
-      (is_starting(vm) && vm.operation().task() != 0) || is_going_offline(vm);
+  const bool is_asked_for = (is_starting(vm) && vm.operation().task() != 0) || is_going_offline(vm);
   return assignment.to() != vm.owner() && !is_asked_for && !vm.is_preempted() &&
          !vm.stopped_for_drain() && (is_wanted(state, vm) || vm.left_failed());
 }

@@ -2,16 +2,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "cluster/apply/configuration.h"
-#include "cluster/apply/disks.h"
 #include "cluster/apply/needs.h"
-#include "cluster/apply/work.h"
 #include "cluster/base/unicode.h"
-#include "cluster/base/units.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"
 #include "cluster/state/object_name.h"
@@ -85,8 +81,7 @@ std::optional<pb::SharedVolume> known_volume(Change& change, const std::string& 
 
 void balance_volumes(Change& change, NodeId to) {
   const ClusterState& state = change.state();
-  if (state.cluster_dword("CsvBalancer") == 0 || state.node(to)->paused())
-    return;
+  if (state.cluster_dword("CsvBalancer") == 0 || state.node(to)->paused()) return;
   std::map<NodeId, std::size_t> coordinated;
   std::vector<pb::SharedVolume> movable;
   for (const auto& [name, volume] : state.volumes()) {

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "cluster/apply/storage_move.h"
 #include "cluster/apply/attempts.h"
 #include "cluster/apply/group.h"
+#include "cluster/apply/storage_move.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/volume.h"
 #include "cluster/base/units.h"

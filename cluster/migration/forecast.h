@@ -10,11 +10,8 @@
 namespace failsim {
 
 // These can make a real migration faster or slower than its forecast.
-inline constexpr std::array<std::string_view, 5> kNotForecast = {"compression",
-                                                                 "duplicate pages",
-                                                                 "zero pages in the working set",
-                                                                 "network latency",
-                                                                 "faults"};
+inline constexpr std::array<std::string_view, 5> kNotForecast = {
+    "compression", "duplicate pages", "zero pages in the working set", "network latency", "faults"};
 
 // The migration begins at `start`, and shares its links with `others`.
 MigrationForecast forecast(const MigrationPlan& plan, MigrationTimeline others = {},

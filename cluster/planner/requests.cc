@@ -47,8 +47,7 @@ void choose_start(const ClusterState& state, const std::string& name, Request& r
 // Hyper-V starts a VM where it is. Only the cluster can find memory for it.
 bool start_lacks_memory(const ClusterState& state, const std::string& name) {
   const pb::Vm* vm = state.vm(state.vm_name(name));
-  return vm != nullptr && 
-         state.memory_free(*state.node(vm->owner())) < vm->config().memory_bytes();
+  return vm != nullptr && state.memory_free(*state.node(vm->owner())) < vm->config().memory_bytes();
 }
 
 NodeId first_owner(const ClusterState& state, const std::string& name, const pb::VmConfig* vm) {

@@ -131,8 +131,7 @@ constexpr NeedRule kNeedRules[] = {
      find_volume_needs},
     {NeedId::kLocalFile, /*interrupts=*/false, "local file",
      "a VM with a disk, an image or its configuration on a local drive", "that one node",
-     "The VM can neither move nor fail over.",
-     find_local_needs},
+     "The VM can neither move nor fail over.", find_local_needs},
     {NeedId::kAdapter, /*interrupts=*/true, "adapter", "a VM's network adapter",
      "its virtual switch, and the node's interface on the network of an external switch",
      "The VM is disconnected. If the adapter is protected, the VM is live-migrated to a node that "

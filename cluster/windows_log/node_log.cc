@@ -82,9 +82,7 @@ class EntryWriters {
 class NodeLogBuilder {
  public:
   NodeLogBuilder(const ClusterState& state, NodeId node)
-      : state_(state),
-        node_(node),
-        writers_(state) {}
+      : state_(state), node_(node), writers_(state) {}
 
   void add(const LocalEvent& local) {
     const WindowsEvent* written = find_windows_event(local.id);

@@ -52,9 +52,9 @@ void Api::get_computers(const CallPtr& call) {
           has_nodes ? boost::json::value(json_of(model::node_object(snapshot, *row))) : nullptr;
       computers.push_back(std::move(computer));
     }
-    answer(call, {{"cluster", state.cluster().name()},
-                  {"clock", clock(node_)},
-                  {"computers", computers}});
+    answer(
+        call,
+        {{"cluster", state.cluster().name()}, {"clock", clock(node_)}, {"computers", computers}});
   };
   // With quorum, the node first catches up. If that fails, its own copy still serves.
   node_.has_quorum() && node_.leader() != kNoNode ? node_.read(serve) : serve(Code::kNoQuorum);

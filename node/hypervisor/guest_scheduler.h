@@ -32,9 +32,9 @@ class GuestScheduler : public GuestHost {
                                                        std::uint64_t attempt, std::string& why)>;
 
   // Everything referred to must outlive the scheduler.
-  GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers,
-                 VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
-                 HypervisorFaults* faults, ObservationLog* observations);
+  GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, VolumePort& volume,
+                 Hypervisor::Report report, TakeImage take_image, HypervisorFaults* faults,
+                 ObservationLog* observations);
   ~GuestScheduler() override;
 
   // ---- from any thread ----

@@ -11,8 +11,8 @@ constexpr Duration kReserveInterval = 2 * kMillisecond;
 
 }  // namespace
 
-TargetMemory::TargetMemory(const TransferOrder& order, std::string node,
-                           MemoryBudget& budget, Workers& workers)
+TargetMemory::TargetMemory(const TransferOrder& order, std::string node, MemoryBudget& budget,
+                           Workers& workers)
     : order_(order), node_(std::move(node)), budget_(budget), workers_(workers) {}
 
 bool TargetMemory::find(Signal& signal, const std::atomic<bool>& dropped, Failure& failure) {

@@ -164,10 +164,11 @@ void Inquiry::add_owner_step(Draft& draft, const Role& role, const Record& event
       }
     }
   } else if (role.is_vm && reason != Why::SNAPSHOT_RESTORED) {
-    step.settings = reason == Why::GUEST_LOST_QUORUM
-                        ? lease_settings(time)
-                        : std::vector{setting_of(role, ObjectKind::kResource,
-                                                 stays ? "RestartDelay" : "RestartThreshold", time)};
+    step.settings =
+        reason == Why::GUEST_LOST_QUORUM
+            ? lease_settings(time)
+            : std::vector{setting_of(role, ObjectKind::kResource,
+                                     stays ? "RestartDelay" : "RestartThreshold", time)};
     // A start that a fault has refused makes the outage longer.
     for (const Harm harm : {Harm::kFailsOperation, Harm::kTakesMemory}) {
       const NodeId node = state_.names().find_node(field(event, "from"));

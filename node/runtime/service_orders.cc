@@ -21,9 +21,8 @@ auto fields_in_file(ServiceOrders& orders) {
 
 auto fields_in_file(ServiceReport& report) {
   return std::tie(report.instance, report.is_running, report.is_prepared, report.reboot_time,
-                  report.settings_as_of.first,
-                  report.settings_as_of.second, report.votes.nodes, report.votes.witness,
-                  report.votes.needed, report.votes.has_heir);
+                  report.settings_as_of.first, report.settings_as_of.second, report.votes.nodes,
+                  report.votes.witness, report.votes.needed, report.votes.has_heir);
 }
 
 template <typename Content>

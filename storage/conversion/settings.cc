@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::string_view kRealistic = "Realistic";
 constexpr std::string_view kProfile = "Profile";
-constexpr std::string_view kDropped[] = {kRealistic,
+constexpr std::string_view kDropped[] = {
+    kRealistic,
     "ClusterNewVms",
     "EndVmsWithoutQuorum",
     "EvictionProtectsRoles",
@@ -44,7 +45,8 @@ std::string newest_profile_value() {
 }  // namespace
 
 bool is_dropped_property(std::string_view name) {
-  return std::ranges::count(kDropped, folded(name), [](std::string_view one) { return folded(one); }) != 0;
+  return std::ranges::count(kDropped, folded(name),
+                            [](std::string_view one) { return folded(one); }) != 0;
 }
 
 bool chooses_newest_profile(std::string_view name, bool is_on) {
@@ -72,7 +74,8 @@ std::vector<RowChange> converted_settings(std::vector<RowChange> rows) {
     return std::ranges::find(rows, property_key(ObjectKind::kCluster, "", name), &RowChange::key);
   };
   const auto realistic = row_of(kRealistic);
-  if (realistic != rows.end() && is_on(realistic->value.value_or("")) && row_of(kProfile) == rows.end())
+  if (realistic != rows.end() && is_on(realistic->value.value_or("")) &&
+      row_of(kProfile) == rows.end())
     *realistic = {property_key(ObjectKind::kCluster, "", kProfile), newest_profile_value()};
   for (const std::string_view name : kDropped) {
     if (const auto row = row_of(name); row != rows.end()) rows.erase(row);

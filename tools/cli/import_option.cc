@@ -90,9 +90,11 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
   std::vector<whatif::InputFile> files;
   files.reserve(paths.size());
   for (const std::string& path : paths) files.push_back({path, beginning_of(path)});
-  whatif::ClusterInput input = whatif::read_cluster_input(
-      files, node_memory.value(),
-      {{profile_option(arguments), is_realistic}, arguments.given("--witness"), arguments.all("--column")});
+  whatif::ClusterInput input =
+      whatif::read_cluster_input(files, node_memory.value(),
+                                 {{profile_option(arguments), is_realistic},
+                                  arguments.given("--witness"),
+                                  arguments.all("--column")});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");
@@ -122,8 +124,9 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments)
   for (const std::string& one : whatif::name_warnings(*input.cluster))
     input.warnings.push_back(one);
   if (const std::uint64_t bytes = input.cluster->assumed_reserve_bytes) {
-    input.warnings.push_back("Windows is assumed to use " + show_size(bytes) +
-                             " of each node's memory. The setting RootMemoryReserved changes that.");
+    input.warnings.push_back(
+        "Windows is assumed to use " + show_size(bytes) +
+        " of each node's memory. The setting RootMemoryReserved changes that.");
   }
   for (const std::string& warning : input.warnings) {
     context.output().message("Warning: " + as_one_line(warning));

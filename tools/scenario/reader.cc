@@ -332,9 +332,9 @@ void Reader::read_import_key(Mapping& root) {
   for (std::string& path : paths) path = (std::filesystem::path(folder_) / path).string();
   const auto& settings = scenario_.topology.settings;
   const auto profile = settings.find("Profile");
-  Result<Import> read =
-      read_import(paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0,
-                  {profile == settings.end() ? nullptr : find_profile(profile->second), is_realistic_});
+  Result<Import> read = read_import(
+      paths, root.has("node-memory") ? scenario_.topology.node_memory_bytes : 0,
+      {profile == settings.end() ? nullptr : find_profile(profile->second), is_realistic_});
   if (!read) return problems_.add(node, read.error());
   scenario_.imported = read.take();
 }

@@ -75,12 +75,16 @@ constexpr Property kClusterProperties[] = {
       .cmdlet = "ClusterFunctionalLevel"},
      kUint32,
      "The functional level of the Windows release.",
-     [](const Object& cluster) -> Value { return windows_release(cluster.state()).functional_level; },
+     [](const Object& cluster) -> Value {
+       return windows_release(cluster.state()).functional_level;
+     },
      "ClusterFunctionalLevel"},
     {{.json = "upgrade_version", .wmi = "ClusterUpgradeVersion", .cmdlet = "ClusterUpgradeVersion"},
      kUint32,
      "The upgrade version of the Windows release.",
-     [](const Object& cluster) -> Value { return windows_release(cluster.state()).upgrade_version; }},
+     [](const Object& cluster) -> Value {
+       return windows_release(cluster.state()).upgrade_version;
+     }},
     {{.wmi = "QuorumPath"}, kText, "The `SharePath` of a file share witness.", quorum_path},
     constant({.json = "access_point", .cmdlet = "AdministrativeAccessPoint"}, kText,
              "ActiveDirectoryAndDns"),

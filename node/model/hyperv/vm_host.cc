@@ -39,7 +39,9 @@ std::uint64_t newest_version(const Object& host) {
                                setting_of_host(host, "ConfigurationVersionMinimum").number()));
 }
 
-Value default_version(const Object& host) { return std::to_string(newest_version(host)) + ".0"; }
+Value default_version(const Object& host) {
+  return std::to_string(newest_version(host)) + ".0";
+}
 
 Value supported_versions(const Object& host) {
   std::vector<std::string> versions;

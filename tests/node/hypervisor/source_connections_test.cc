@@ -30,7 +30,8 @@ TEST(SourceConnections, EachStreamSaysWhichItIsAndWhatItBrings) {
 }
 
 TEST(SourceConnections, AWelcomeWithABodyFailsTheTransfer) {
-  TargetPort target([&](const pb::TransferHello&) { return message_frame(FrameType::kWelcome, "body"); });
+  TargetPort target(
+      [&](const pb::TransferHello&) { return message_frame(FrameType::kWelcome, "body"); });
   SourceParts source;
   EXPECT_FALSE(source.connections.connect());
   EXPECT_NE(source.failure().find("got an invalid"), std::string::npos) << source.failure();

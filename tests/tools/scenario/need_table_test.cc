@@ -168,9 +168,8 @@ Cases volume_cases() {
 }
 
 Cases local_file_cases() {
-  const Steps pinned = second_vm() + disk_in("D:", "app") +
-                       run("vm start app") + soon("vm(app).state == Running") +
-                       refused("migrate app --to node-3");
+  const Steps pinned = second_vm() + disk_in("D:", "app") + run("vm start app") +
+                       soon("vm(app).state == Running") + refused("migrate app --to node-3");
   return {{pinned, of_node("node-1"),
            stays("vm(app).state != Running and not vm(app).executing and vm(app).owner == node-1"),
            soon("vm(app).executes_on == node-1"), kFails}};

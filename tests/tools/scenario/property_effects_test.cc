@@ -404,8 +404,8 @@ const std::vector<Row>& rows() {
       {"cluster", "DefaultBootTime", "0", "20000", "- do: node kill node-1\n- pause: 5s\n", kRuns,
        "vm(web).state == TurningOn"},
       {"cluster", "GuestWaitThreshold", "2000", "10000",
-       "- fault: volume-stall for=20s\n- pause: 5s\n",
-       "not vm(web).executing", "vm(web).executing", kVms},
+       "- fault: volume-stall for=20s\n- pause: 5s\n", "not vm(web).executing", "vm(web).executing",
+       kVms},
       {"cluster", "ReportDeadComputers", "1", "0",
        "- do: property set cluster SameSubnetThreshold 100\n- pause: 1s\n"
        "- fault: kill node-1 for=60s\n- pause: 5s\n",

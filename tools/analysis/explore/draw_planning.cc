@@ -153,7 +153,8 @@ std::vector<Timed> draw_planning(const Plan& plan, const std::vector<std::string
 void draw_profile(scenario::Topology& topology, Dice& dice) {
   topology.settings["Profile"] = profiles()[dice.between(1, profiles().size() - 1)].name;
   // The times of Windows would not fit into a run.
-  topology.settings.insert({{"RebootTime", "0"}, {"DefaultBootTime", "0"}, {"ReportDeadComputers", "1"}});
+  topology.settings.insert(
+      {{"RebootTime", "0"}, {"DefaultBootTime", "0"}, {"ReportDeadComputers", "1"}});
   topology.settings["ResiliencyDefaultPeriod"] = std::to_string(dice.between(0, 4));
   topology.settings["QuarantineDuration"] = std::to_string(dice.between(2, 10));
   topology.settings["ClusterGroupWaitDelay"] = std::to_string(dice.between(1, 10));

@@ -68,8 +68,8 @@ std::vector<Timed> draw_objects(const Plan& plan, Dice& dice);
 std::vector<Timed> draw_unclustered(const Plan& plan, const std::vector<Timed>& others, Dice& dice);
 // A node is added and evicted again and again, so that its ID is reused.
 std::vector<Timed> draw_replacements(const Plan& plan, Dice& dice);
-// Restarts of computers and of their Cluster services, and the faults that disturb them. The topology
-// may get the times of its profile, with a reboot time that fits into a run.
+// Restarts of computers and of their Cluster services, and the faults that disturb them. The
+// topology may get the times of its profile, with a reboot time that fits into a run.
 std::vector<Timed> draw_reboots(const Plan& plan, scenario::Topology& topology, Dice& dice);
 // Generates disks, volumes, switches, addresses, group sets, Storage Spaces Direct and witness
 // resources, and their losses. The topology may get a second network.

@@ -39,9 +39,9 @@ enum class Loss {
   kVolume,
   kQuorum,
   kQuorumBriefly,  // It is back before the leases expire.
-  kControl,    // every control link, briefly: nobody can order anything, and pages pass
-  kPasser,     // whoever passes the point stands still for longer than its lease
-  kPasserDisk  // its write at the point fails
+  kControl,        // every control link, briefly: nobody can order anything, and pages pass
+  kPasser,         // whoever passes the point stands still for longer than its lease
+  kPasserDisk      // its write at the point fails
 };
 inline constexpr std::size_t kLosses = 23;
 std::string_view name(Loss loss);

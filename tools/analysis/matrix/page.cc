@@ -99,7 +99,8 @@ std::string outcome_of(const Judged& one) {
     text += " " + (one.result.answer ? std::to_string(*one.result.answer) : std::string("?"));
   }
   const Loss loss = one.what.disturbance->loss;
-  if ((loss == Loss::kQuorum || loss == Loss::kQuorumBriefly) && one.result.waited) text += " (waits)";
+  if ((loss == Loss::kQuorum || loss == Loss::kQuorumBriefly) && one.result.waited)
+    text += " (waits)";
   return text;
 }
 

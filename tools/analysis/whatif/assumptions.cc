@@ -82,9 +82,10 @@ Assumption assumed_storage_speed(const ClusterState& state) {
     slowest = std::min(slowest, speed);
   }
   return {"volumes_without_speed", unlimited,
-          unlimited == 0 ? "VMs are saved and restored at the Speed of their volume, which is at least " +
-                               std::to_string(slowest) + " MB/s."
-                         : "VMs are saved and restored in no time on a volume that has no Speed."};
+          unlimited == 0
+              ? "VMs are saved and restored at the Speed of their volume, which is at least " +
+                    std::to_string(slowest) + " MB/s."
+              : "VMs are saved and restored in no time on a volume that has no Speed."};
 }
 
 Assumption assumed_reserve(const ClusterState& state) {

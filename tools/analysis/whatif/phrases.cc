@@ -292,8 +292,8 @@ std::vector<std::string> caveats_of(const Prediction& prediction) {
 std::string sentence_of(const Requirement& requirement) {
   const std::string goal = phrase_of(requirement.scope);
   if (requirement.failed.empty() && !requirement.doubt.empty()) {
-    return "NO VERDICT: " + std::string(requirement.doubt) + " may keep the cluster from surviving " +
-           goal + ".";
+    return "NO VERDICT: " + std::string(requirement.doubt) +
+           " may keep the cluster from surviving " + goal + ".";
   }
   if (requirement.failed.empty()) {
     const std::size_t down = requirement.already_down;

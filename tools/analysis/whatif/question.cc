@@ -290,7 +290,8 @@ std::optional<Error> Inquiry::check_night_options() const {
         "Choose a kind of loss, such as node.");
   }
   if (!subject_.described.vm_sizes) {
-    return Error{Code::kInvalidData, "A patch night has no verdict while the size of a VM is unknown.",
+    return Error{Code::kInvalidData,
+                 "A patch night has no verdict while the size of a VM is unknown.",
                  "Add the VM to the file, and remove the file's warning about it."};
   }
   if (subject_.has_quorum && subject_.has_hidden_faults) {

@@ -89,7 +89,8 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
   if (decoded.problem) return {std::nullopt, {*decoded.problem}};
   ClusterFile file;
   if (decoded.first_ansi_line != 0) file.warnings.push_back(ansi_warning(decoded.first_ansi_line));
-  std::vector<scenario::Problem> problems = read_steps(decoded.text, node_memory_bytes, profile, file);
+  std::vector<scenario::Problem> problems =
+      read_steps(decoded.text, node_memory_bytes, profile, file);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};
   DryRun dry_run(ClusterState::born(bootstrap_of(file)));
   problems = perform_steps(file, dry_run);

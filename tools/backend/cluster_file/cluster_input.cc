@@ -78,7 +78,8 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                                         "This is not a CSV file of VMs or nodes.",
                                         "A cluster file cannot be combined with other files."}));
     } else {
-      take_reading(read_cluster_file(file.bytes, node_memory_bytes, options.profile), input, line_of);
+      take_reading(read_cluster_file(file.bytes, node_memory_bytes, options.profile), input,
+                   line_of);
     }
   }
   for (const auto& [field, title] : choices.value()) {

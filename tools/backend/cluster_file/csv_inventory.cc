@@ -342,7 +342,8 @@ void CsvInventory::state_assumptions() {
   const bool lacks_profile = cluster_.fields.try_emplace("profile", profile).second;
   warnings_.push_back(std::string("A CSV inventory lacks the ") +
                       (options_.has_witness ? "" : "witness, ") +
-                      "networks and placement rules, so they are left out. Export-FailsimCluster.ps1 exports them.");
+                      "networks and placement rules, so they are left out. "
+                      "Export-FailsimCluster.ps1 exports them.");
   if (lacks_profile && options_.profile.given == nullptr) {
     warnings_.push_back("The defaults of Windows Server " + profile + " are assumed.");
   }

@@ -27,7 +27,9 @@ class Entries {
   // are accepted too, such as OwnerNode for owner.
   const Entry* take(const std::string& key);
   // Removes one of the entries of rest().
-  void skip(const Entry& entry) { is_taken_[static_cast<std::size_t>(&entry - entries_.data())] = true; }
+  void skip(const Entry& entry) {
+    is_taken_[static_cast<std::size_t>(&entry - entries_.data())] = true;
+  }
   // Returns the entries that take() was not called for, in file order.
   std::vector<const Entry*> rest() const;
   // The keys that were asked for.

@@ -61,7 +61,8 @@ std::string FileWriter::write() const {
                            : state_.cluster().is_cloud_witness() ? "cloud"
                                                                  : "share";
   std::string text = "failsim-cluster: 1\nname: " + scalar(state_.cluster().name()) +
-                     "\nprofile: " + scalar(std::string(state_.profile().name)) + "\nwitness: " + (witness == kNoNode ? "none" : kind) + "\n";
+                     "\nprofile: " + scalar(std::string(state_.profile().name)) +
+                     "\nwitness: " + (witness == kNoNode ? "none" : kind) + "\n";
   if (names_.sites != std::vector{site_name(1)}) text += "sites: " + sequence(names_.sites) + "\n";
   text += "networks: " + sequence(names_.networks) + "\n";
   if (first_volume(state_) != kFirstVolume) {
@@ -78,7 +79,8 @@ std::string FileWriter::write() const {
   Fields settings;
   add_properties(ObjectKind::kCluster, "", settings);
   // A reader would assume a reserve.
-  if (state_.profile().is_windows() && !state_.is_set(ObjectKind::kCluster, "", "RootMemoryReserved"))
+  if (state_.profile().is_windows() &&
+      !state_.is_set(ObjectKind::kCluster, "", "RootMemoryReserved"))
     settings.push_back("RootMemoryReserved: " + std::to_string(UINT32_MAX));
   section("settings", settings);
   section("nodes", lines_of(state_.nodes(), &FileWriter::node));

@@ -21,8 +21,8 @@ HostWorld World::host_world() {
     Process* running = process(node);
     return running == nullptr ? nullptr : running->shared_host();
   };
-  return HostWorld{queue_,           network_,       volume_,        checker_,
-                   config_.host,     dirty_rates_,   breakpoints_,   host_of,
+  return HostWorld{queue_,           network_,       volume_,         checker_,
+                   config_.host,     dirty_rates_,   breakpoints_,    host_of,
                    config_.mistakes, restart_audit_, progress_audit_, leader_loss_audit_};
 }
 

@@ -309,7 +309,8 @@ std::vector<Verb> node_verbs() {
       {"node add", "Add a node, start it, and wait until it is Up", add_arguments(),
        "  failsim node add\n  failsim node add HV04 --memory 512GiB --site West\n", add_node},
       {"node evict",
-       "Permanently remove a node from the cluster. Its VMs are turned off, and boot on other nodes",
+       "Permanently remove a node from the cluster. Its VMs are turned off, and boot on other "
+       "nodes",
        arguments_of("node evict", {}),
        "  failsim node pause node-2 --drain\n  failsim node evict node-2\n", evict_node},
       {"node pause", "Pause a node so that no VMs are placed on it, and optionally drain the node",

@@ -80,7 +80,8 @@ scenario::Import import_of(const Arguments& arguments) {
     fail_usage("--node-memory works only with --import.",
                "Use the key node-memory in the scenario.");
   }
-  whatif::ClusterInput input = cluster_in_files(arguments.all("--import"), arguments, /*is_realistic=*/false);
+  whatif::ClusterInput input =
+      cluster_in_files(arguments.all("--import"), arguments, /*is_realistic=*/false);
   return {arguments.all("--import"),
           std::make_shared<whatif::ClusterFile>(std::move(*input.cluster)),
           std::move(input.warnings)};

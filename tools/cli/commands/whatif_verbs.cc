@@ -55,7 +55,8 @@ bool has_quorum_now(Context& context) {
 
 whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments) {
   if (!arguments.all("FILE").empty()) {
-    whatif::ClusterInput input = cluster_in_files(arguments.all("FILE"), arguments, /*is_realistic=*/true);
+    whatif::ClusterInput input =
+        cluster_in_files(arguments.all("FILE"), arguments, /*is_realistic=*/true);
     const whatif::DescribedParts described = input.cluster->described;
     // The reader of a CSV inventory has already said what such files lack.
     if (!input.is_inventory && !described.networks) {
@@ -175,9 +176,10 @@ std::vector<Verb> whatif_verbs() {
                             "`Get-VMHost`, or - for standard input (default: the running cluster)"),
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
         column_option(), realistic_option(), s2d_option(),
-        option("--profile", "RELEASE",
-               "Use this profile instead of the cluster's. A file that names none has the newest: " +
-                   profile_names()),
+        option(
+            "--profile", "RELEASE",
+            "Use this profile instead of the cluster's. A file that names none has the newest: " +
+                profile_names()),
         option("--witness", "KIND",
                "Assume this witness instead of the cluster's: none, share, disk or cloud"),
         flag("--rolling",

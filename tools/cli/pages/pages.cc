@@ -9,8 +9,8 @@
 #include "cluster/event/event_table.h"
 #include "cluster/event/sentence_table.h"
 #include "cluster/fault/describe.h"
-#include "cluster/property/property_table.h"
 #include "cluster/property/profile.h"
+#include "cluster/property/property_table.h"
 #include "cluster/request/words.h"
 #include "cluster/windows_log/catalog.h"
 #include "tools/base/errors.h"
@@ -301,7 +301,8 @@ constexpr Page kPages[] = {{"commands", command_page},      {"dependencies", dep
                            {"faults", fault::markdown},     {"http", http_page},
                            {"invariants", invariants_page}, {"limits", limits_page},
                            {"objects", model_page},         {"placement", placement_page},
-                           {"problems", problems_page},     {"properties", properties_page},   {"vm-states", vm_page}};
+                           {"problems", problems_page},     {"properties", properties_page},
+                           {"vm-states", vm_page}};
 
 }  // namespace
 

@@ -48,8 +48,8 @@ void expect_coverage(const Report& report, const std::set<std::string>& rare = {
 
 TEST_P(Chaos, BreaksNoInvariantAndReplays) {
   // These invariants need more seeds. DeepChaos has no exception.
-  const std::set<std::string> rare = {"S43", "S44", "S45", "S18", "S21", "S26", "S27", "S28", "S29",
-                                      "S30", "S31", "S32", "S35", "S37", "S39", "L5"};
+  const std::set<std::string> rare = {"S43", "S44", "S45", "S18", "S21", "S26", "S27", "S28",
+                                      "S29", "S30", "S31", "S32", "S35", "S37", "S39", "L5"};
   expect_coverage(run_twice(GetParam() * kSeedsEach + 1, kSeedsEach), rare);
 }
 

@@ -203,8 +203,7 @@ TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
       {"memory: 8GiB", "memory: 8GiB, MemoryStartup: 9GiB", "means the same as \"memory\"."},
       {"[HV01, HV02]", "HV01, HV02", "Between braces a comma ends a value"},
       {"state: saved", "state: saved, MemoryAssigned: 1GiB", "The VM is saved, so it cannot have"},
-      {"settings:\n  Dyn", "settings:\n  Profile: '2016'\n  Dyn",
-       "have another Profile"},
+      {"settings:\n  Dyn", "settings:\n  Profile: '2016'\n  Dyn", "have another Profile"},
       {"failsim-cluster", "Our cluster\nfailsim-cluster", "If it is a title, begin it with #."},
       {"failsim-cluster", "failsim", "f:1:1: This is not a cluster file"},
       {"name: all", "name: " + std::string(kLongestClusterFile, 'a'), "8 MiB at most"}};

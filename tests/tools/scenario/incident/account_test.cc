@@ -169,8 +169,7 @@ TEST(Account, CountsAVmThatEndedWithoutQuorumFromTheEndOfItsLease) {
       {"do: property set vm/db BootTime 60000", "fault: freeze HV02,HV03 for=20s", "pause: 30s"});
   EXPECT_THAT(causes_for(evidence, "db"), ElementsAre("HV02 and HV03 froze (fault 1)."));
   EXPECT_EQ(causes_for(evidence, "web"), causes_for(evidence, "db"));
-  EXPECT_THAT(text_of(evidence),
-              has("db is still down after up to 27.", "SameSubnetThreshold"));
+  EXPECT_THAT(text_of(evidence), has("db is still down after up to 27.", "SameSubnetThreshold"));
 }
 
 TEST(Account, FollowsAVmThroughItsRenameAndDeletion) {
@@ -236,8 +235,7 @@ TEST(Account, GivesAGuestOnAShareTheResiliencyPeriodWithoutQuorum) {
 
 TEST(Account, BlamesTheFreezeAfterWhichANodeEndedItsGuests) {
   for (const std::string pause : {"100ms", "400ms", "700ms"}) {
-    const Evidence evidence =
-        after({"pause: " + pause, "fault: freeze all for=20s", "pause: 30s"});
+    const Evidence evidence = after({"pause: " + pause, "fault: freeze all for=20s", "pause: 30s"});
     for (const char* vm : {"web", "db"})
       EXPECT_THAT(causes_for(evidence, vm), ElementsAre(HasSubstr("froze (fault 1)."))) << pause;
   }

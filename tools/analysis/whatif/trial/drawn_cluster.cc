@@ -53,8 +53,7 @@ std::string drawn_devices(Random& random, std::uint32_t vm) {
 
 // The text ends inside the section `settings`.
 std::string drawn_dependencies(Random& random, const RandomClusterShape& shape) {
-  std::string text =
-      drawn_from(random, {"", "\nprofile: 2022", "\nrealistic: true"});
+  std::string text = drawn_from(random, {"", "\nprofile: 2022", "\nrealistic: true"});
   text += "\nnetworks: [A, B]\nnetwork-settings: {B: {Role: " +
           drawn_from(random, {"0", "1", "1", "3"}) + "}}";
   text += "\nswitches: {LAN: {network: " + drawn_from(random, {"A", "[A, B]"}) +
