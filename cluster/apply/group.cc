@@ -348,6 +348,7 @@ void apply_online_group(Change& change, const pb::Request::OnlineGroup& request)
   pb::Vm group = *found;
   group.set_left_failed(false);
   if (group.requested() == pb::REQUESTED_OFFLINE) group.clear_requested();
+  if (group.has_operation()) group.mutable_operation()->clear_is_for_offline();
   group.clear_stops_configuration();
   begin_retry_round(group);
   note_persistent_state(change, group.name(), true);

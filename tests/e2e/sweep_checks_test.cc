@@ -441,8 +441,8 @@ TEST_F(DeepSweepChecks, FindBugsInStorageAndRepeatedRuns) {
        "5#is 'volume(Volume1).health == Healthy' 1h]; f node kill A; sleep 2; f node start A",
        "harm volume",
        "done",
-       {"--set", "S2DRepairTime=3", "--set", "S2DEnabled=1",
-        "--setup", "failsim property set volume/Volume1 Resiliency 2"}},
+       {"--set", "S2DRepairTime=3", "--set", "S2DEnabled=1", "--setup",
+        "failsim property set volume/Volume1 Resiliency 2"}},
       {"SavesAChangedSetting", "1:interrupt",
        "[is 'group(web).priority == 3000' && old=3000;#] f property set group/web Priority 3000; f "
        "property set group/web Priority ${old:-2000}",

@@ -164,10 +164,9 @@ TEST_F(SweepFaults, ShowThatAMonitorOverlooksTheWitness) {
 }
 
 TEST_F(SweepFaults, WaitForTheOnlyNodeThatTheyHaveKilled) {
-  EXPECT_EQ(
-      outcomes("--on processes --for 1m --kinds source-dies-before", "failsim group create g",
-               "nodes: {B: {}}"),
-      (Outcomes{{"createGroup/g:source-dies-before", "gave-up"}}));
+  EXPECT_EQ(outcomes("--on processes --for 1m --kinds source-dies-before", "failsim group create g",
+                     "nodes: {B: {}}"),
+            (Outcomes{{"createGroup/g:source-dies-before", "gave-up"}}));
 }
 
 }  // namespace

@@ -17,7 +17,8 @@ TEST_F(FaultSweep, SaysWhyACommandCannotBeSwept) {
                    "did not end within 100 ms");
   expect_bad_input({"--on", "virtual"}, "failsim vm create vm$$ --modelled", 1,
                    "asks for something else each time");
-  expect_bad_input(split("--on processes -n 1"), "failsim down", 1, "has stopped the sweep's cluster");
+  expect_bad_input(split("--on processes -n 1"), "failsim down", 1,
+                   "has stopped the sweep's cluster");
   expect_bad_input({"--on", "virtual", "--setup", "exit 3"}, "true", 1, "--setup exited with 3");
   expect_bad_input({"--dir", (base_ / "runs").string()}, "true", 64, "cannot be inside --dir");
   expect_bad_input({"--on", "virtual", "--only", "pauseNod/node-2:refused"}, kPauseAndResume, 64,

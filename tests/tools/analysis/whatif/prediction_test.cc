@@ -34,7 +34,8 @@ TEST(Whatif, SaysOfEachExampleWhatStandsBesideItAndItsAdviceMakesADifference) {
     std::filesystem::path path = entry.path();
     if (path.extension() != ".yaml") continue;
     ++examples;
-    const std::string text = content_of(path.string());
+    // The command gives the newest profile to a file that names none.
+    const std::string text = content_of(path.string()) + "realistic: true\n";
     EXPECT_EQ(as_text(answer_for(text)), content_of(path.replace_extension(".txt").string()));
     const std::size_t begin = text.find('"', text.find("# Try:")) + 1;
     const Answer advised =
