@@ -27,6 +27,7 @@ enum class Mistake : std::uint8_t {
   kSkipLeaseWait,
   kLeaseByCommitIndex,
   kLeaseWithoutProof,
+  kShortLease,
   kNewLeaderReassignsAtOnce,
   kInheritOwnership,
   kReuseEpoch,

@@ -185,7 +185,8 @@ several actions with `->`, the failpoint performs the first action whose count a
 The actions are `kill`, `power-off`, `freeze(TIME)`, `cut(TIME)`, `delay(TIME)` (the event loop hangs),
 `cancel` (the migration is canceled), `off`, and `return(WORD)`. At a `before-persist` point, `return` accepts
 the errors `EIO` and `ENOSPC`. At an `on-receive` or `before-send` point, `return` accepts `DROP`. At the
-`target.setup` points, `return` accepts `NO_MEMORY`. At `prepared`, `return(FAIL)` fails the migration.
+`target.setup` points, `return` accepts `NO_MEMORY`. At `prepared`, `return(FAIL)` fails the migration. At the points
+of a cancel, the action `cancel` needs a count.
 
 A trigger count such as `1*` applies to the whole cluster, not to each node. If a failpoint kills a node, the
 node stays down for the fault's duration and is then restarted. Real processes have the same named points

@@ -337,6 +337,13 @@ std::optional<Error> terms_refused(PointId point, const std::vector<Term>& terms
     if (term.action == Term::Action::kReturn && !may_return(point, term.word)) {
       return cannot_return(point, term.word);
     }
+    if (term.action == Term::Action::kCancel && term.times == 0 &&
+        point_names()[point].find(".cancel.") != std::string::npos) {
+      return Error{Code::kInvalidParameter,
+                   "Every cancel passes " + point_names()[point] +
+                       ", so each would cause another without end.",
+                   "Give a count, as in 1*cancel."};
+    }
   }
   return std::nullopt;
 }

@@ -129,8 +129,10 @@ std::optional<Leadership::Question> Leadership::take_question(std::uint64_t numb
 // applied whatever reassignment may be among them.
 std::optional<pb::PeerMessage> Leadership::answer(Time now, const LeaseAsked& asked) {
   if (!holds()) return std::nullopt;
-  const auto lengths = grantor_.grantable(replica_.state(), asked.node, asked.incarnation);
+  auto lengths = grantor_.grantable(replica_.state(), asked.node, asked.incarnation);
   if (!lengths) return std::nullopt;
+  if (config_.mistakes.has(Mistake::kShortLease))
+    lengths->vms = lengths->roles = std::min(lengths->roles, replica_.state().detection_time());
   grantor_.grant(asked.node, now, *lengths);
   pb::PeerMessage message = peers_.envelope(asked.node);
   pb::PeerMessage::LeaseGrant& grant = *message.mutable_lease_grant();

@@ -142,9 +142,12 @@ bool has_same_times(const pb::Outage& one, const pb::Outage& other) {
 
 // The cluster itself holds a guest that hangs or has lost its volume, and dates that by its
 // entries.
+bool has_cause_of_hold(const pb::Outage& outage) {
+  return outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::GUEST_FAILURE;
+}
+
 bool is_held_by_cluster(const pb::Outage& outage) {
-  return outage.resumed_in_place() &&
-         (outage.cause() == pb::Outage::STORAGE || outage.cause() == pb::Outage::GUEST_FAILURE);
+  return outage.resumed_in_place() && has_cause_of_hold(outage);
 }
 
 // A wait for pages begins when a blackout ends, and the next guest may pause as soon as it has
@@ -214,7 +217,12 @@ class Correction {
     for (const pb::Outage& outage : vm_.outages()) {
       if (outage.end_ns() != 0) keep_or_replace(outage);
     }
-    for (const pb::Outage& pause : measured_.pauses()) add(pause);
+    // Holds are dated first. Another pause that merged with one would confirm the entry's date.
+    for (const bool is_hold : {true, false}) {
+      for (const pb::Outage& pause : measured_.pauses()) {
+        if (has_cause_of_hold(pause) == is_hold) add(pause);
+      }
+    }
     add_open_wait();
     return std::move(outages_);
   }
@@ -267,12 +275,22 @@ class Correction {
     if (pause.end_ns() == 0) pause.set_end_ns(end_by_blackout(outages_, pause));
     limit_to_service(pause);
     if (pause.end_ns() == 0 || is_gone(pause) || is_dated_by_entries(outages_, pause)) return;
+    if (overlaps_undated_hold(pause)) return;
     pb::Outage outage = as_outage(pause, pause.end_ns());
     outage.set_resumed_in_place(true);
     for (const pb::Outage& estimate : replaced_) {
       if (estimate.job() != 0 && outages_overlap(estimate, outage)) outage.set_job(estimate.job());
     }
     insert_outage(outages_, std::move(outage));
+  }
+
+  // The guest's own pause for that hold has not ended yet. The next report has both pauses.
+  bool overlaps_undated_hold(const pb::Outage& pause) const {
+    const pb::Outage* unended = unended_pause(measured_);
+    return unended != nullptr && std::ranges::any_of(outages_, [&](const pb::Outage& hold) {
+             return is_held_by_cluster(hold) && !hold.is_measured() &&
+                    hold.cause() == unended->cause() && outages_overlap(hold, pause);
+           });
   }
 
   // A pause means nothing once another guest has taken over, or while the VM is not in service. It

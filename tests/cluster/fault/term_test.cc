@@ -62,6 +62,9 @@ TEST(Points, TakeOnlyWhatCanFailThere) {
   EXPECT_FALSE(refused("target.setup.on-receive", "return(NO_MEMORY)"));
   EXPECT_TRUE(refused("source.setup.on-receive", "return(NO_MEMORY)"));
   EXPECT_TRUE(refused("target.setup.on-receive", "return(ANYTHING)"));
+  EXPECT_TRUE(refused("leader.cancel.on-receive", "50%cancel"));
+  EXPECT_FALSE(refused("leader.cancel.on-receive", "50%2*cancel"));
+  EXPECT_FALSE(refused("leader.move.on-receive", "cancel"));
 }
 
 }  // namespace

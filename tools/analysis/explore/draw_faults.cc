@@ -437,9 +437,12 @@ void FaultDrawer::arm_point() {
   };
   std::string point = points[dice_.between(0, points.size() - 1)];
   while (is_late(point)) point = points[dice_.between(0, points.size() - 1)];
-  const std::string times = dice_.pick<std::string>({"1*", "2*", "50%"});
+  std::string times = dice_.pick<std::string>({"1*", "2*", "50%"});
   const Duration duration = lease(2 * kSecond, 15 * kSecond);
-  add("failpoint " + point + " terms=" + times + term_at(point), duration);
+  const std::string term = term_at(point);
+  if (term == "cancel" && times == "50%" && point.find(".cancel.") != std::string::npos)
+    times += "2*";
+  add("failpoint " + point + " terms=" + times + term, duration);
 }
 
 }  // namespace
