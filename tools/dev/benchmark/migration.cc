@@ -55,6 +55,7 @@ struct Series {
   std::vector<double> cpu = {};
   std::vector<double> seconds = {};
   std::vector<double> downtime_ms = {};
+  std::vector<double> sent_share = {};
 
   void run(BulkOptions options) {
     options.repeats = 1;
@@ -68,6 +69,8 @@ struct Series {
     cpu.push_back(value.source_cpu_seconds_per_gib + value.target_cpu_seconds_per_gib);
     seconds.push_back(value.seconds);
     downtime_ms.push_back(value.downtime_seconds * 1000);
+    sent_share.push_back(static_cast<double>(value.bytes_sent) /
+                         static_cast<double>(options.bytes));
   }
 };
 
@@ -112,6 +115,7 @@ class Comparison {
     }
     const Series& ours = sides_.front();
     add("rate", "GiB/s", &Series::gib_per_second);
+    report_.add(of_, "sent_share", ours.sent_share, "");
     report_.add(of_, "source_cpu_per_gib", ours.source_cpu, "s");
     report_.add(of_, "target_cpu_per_gib", ours.target_cpu, "s");
     add("cpu_per_gib", "s", &Series::cpu);

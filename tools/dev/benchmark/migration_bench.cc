@@ -1,4 +1,6 @@
+#include <algorithm>
 #include <condition_variable>
+#include <fstream>
 #include <mutex>
 #include <utility>
 #include <variant>
@@ -126,6 +128,13 @@ TransferOrder transfer_of(const BulkOptions& options, TransferRole role, Transfe
   return order;
 }
 
+// The kernel's count is the witness of what the source says it has sent.
+std::uint64_t loopback_bytes() {
+  std::uint64_t bytes = 0;
+  std::ifstream("/sys/class/net/lo/statistics/tx_bytes") >> bytes;
+  return bytes;
+}
+
 struct Held {
   double at = 0;
   double cpu_seconds = 0;
@@ -179,6 +188,7 @@ Result<BulkFigure> source_side(const BulkOptions& options, PairLink& link) {
     double started = now_seconds();
     if (!link.send(true) || !link.receive(ready) || !ready) return failed();
     side.reports.forget();
+    const std::uint64_t loopback_before = loopback_bytes();
     const double cpu_before = cpu_seconds();
     if (!options.is_cold) started = now_seconds();
     order(TransferStage::kStream);
@@ -189,8 +199,16 @@ Result<BulkFigure> source_side(const BulkOptions& options, PairLink& link) {
     if (!side.reports.await(pb::TRANSFER_RELEASED) || !link.receive(held)) return failed();
     const double cpu = cpu_seconds() - cpu_before;
     const double seconds = held.at - started;
-    figures.push_back({gib / seconds, cpu / gib, held.cpu_seconds / gib, seconds, held.at - stopped,
-                       side.reports.bytes_sent()});
+    const std::uint64_t sent =
+        std::min(side.reports.bytes_sent(), loopback_bytes() - loopback_before);
+    if (options.content != Content::kZero && sent < options.bytes) {
+      return Error{Code::kInvalidData,
+                   "the migration sent only " + std::to_string(sent) + " of " +
+                       std::to_string(options.bytes) + " incompressible bytes",
+                   ""};
+    }
+    figures.push_back(
+        {gib / seconds, cpu / gib, held.cpu_seconds / gib, seconds, held.at - stopped, sent});
     order(TransferStage::kDrop);
     side.hypervisor->order(run);
   }

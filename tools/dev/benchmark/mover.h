@@ -47,7 +47,8 @@ struct BulkFigure {
 // The minimal mover.
 Result<BulkFigure> measure_mover(const BulkOptions& options);
 
-// A live migration of one backed VM, from the order to send until the target holds all.
+// A live migration of one backed VM, from the order to send until the target holds all. It is an
+// error if a repetition sends fewer bytes than the VM has, unless those are zeros.
 Result<BulkFigure> measure_migration(const BulkOptions& options);
 
 }  // namespace failsim::bench
