@@ -153,6 +153,14 @@ void doubt_open_outage(Change& change, const pb::Vm& vm) {
   put_outages(change, vm, std::move(outages));
 }
 
+// Returns true if this entry replaces a guest that was started during the open outage. That guest
+// may have run, although its node could not report it.
+bool replaces_unreported_guest(const Change& change, const pb::Vm& vm) {
+  const pb::Vm& before = change.row_before(vm);
+  return holds_memory(before) && before.boot_id() != vm.boot_id() &&
+         before.boot_id() != open_outage(vm)->guest().boot_id();
+}
+
 // The target node of a successful migration has measured the blackout.
 void record_blackout(const Change& change, Outages& outages) {
   const pb::Command::FinishMigration& finish = change.command().finish_migration();
@@ -244,7 +252,8 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
       record_blackout_before_wait(change, vm);
     } else if (holds_next_guest(change, vm)) {
       end_outage_before_hold(change, vm, *cause);
-    } else if (is_open && cause == pb::Outage::HOST_LOST) {
+    } else if (is_open &&
+               (cause == pb::Outage::HOST_LOST || replaces_unreported_guest(change, vm))) {
       doubt_open_outage(change, vm);
     }
     return;

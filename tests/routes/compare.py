@@ -64,7 +64,7 @@ OPERATIONS = [
 ]
 # These have two right ends, so only their errors are compared. A node that prevents quorum rejoins only if the leader
 # has not given up its term during the restart.
-RACES = {("other-dead", "node start node-2 --prevent-quorum")}
+RACES = {(state, "node start node-2 --prevent-quorum") for state in ("other-dead", "no-quorum")}
 READS = {"list", "show", "watch", "table"}
 SETTLING_TIME = "15s"
 FAULT_TIME = "1h"
