@@ -13,7 +13,7 @@ install_powershell() {
   local status=0
   pwsh=$("$(dirname "${BASH_SOURCE[0]}")/../../tools/windows/install-powershell" "$1") || status=$?
   if ((status == 69)); then
-    echo "Skipped: PowerShell needs micromamba or the .NET 10 SDK, as for 'failsim powershell install'."
+    echo "Skipped: PowerShell needs micromamba or the .NET 11 SDK, as for 'failsim powershell install'."
     return 1
   fi
   ((status == 0)) || exit "$status"
@@ -24,8 +24,8 @@ install_powershell() {
 install_pester() {
   local folder version=6.2.0
   folder=$(realpath -m "$1")
-  if ! command -v dotnet >/dev/null || [[ $(dotnet --list-sdks) != *10.0.* ]]; then
-    echo "Skipped: Pester needs the .NET 10 SDK (dotnet)."
+  if ! command -v dotnet >/dev/null || [[ $(dotnet --list-sdks) != *11.0.* ]]; then
+    echo "Skipped: Pester needs the .NET 11 SDK (dotnet)."
     return 1
   fi
   pester=$folder/pester/$version/tools/Pester.psd1

@@ -71,7 +71,7 @@ std::vector<Verb> powershell_verbs() {
        "  failsim powershell install\n  failsim powershell start\n",
        {}},
       {"powershell install",
-       "Install PowerShell for this user, with micromamba or else the .NET 10 SDK",
+       "Install PowerShell for this user, with micromamba or else the .NET 11 SDK",
        {},
        "  failsim powershell install\n",
        install_powershell},
