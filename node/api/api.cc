@@ -223,6 +223,17 @@ void Api::ask_any(const CallPtr& call, pb::Request request,
   if (injects_fault(request) && !accepts_faults(call)) return;
   request.set_client(client_of(node_.state(), {id->client + call->part, id->sequence}));
   request.set_sequence(id->sequence);
+  if (call->request.outcome != nullptr) {
+    replied = [outcome = call->request.outcome, next = std::move(replied)](const pb::Reply& reply) {
+      *outcome = {reply.task(), std::nullopt};
+      if (reply.code() != 0 || reply.return_value() != 0) {
+        outcome->refusal = {
+            reply.code() == 0 ? Code::kInvalidState : static_cast<Code>(reply.code()),
+            reply.message(), reply.next()};
+      }
+      next(reply);
+    };
+  }
   const pb::Request::SetProperty& set = request.set_property();
   if (set.kind() == name(ObjectKind::kNode) && records::view_named(set.name()) != nullptr)
     return after_read(call, [=, this] { set_viewed_property(call, request, replied); });

@@ -69,8 +69,9 @@ HttpResponse output_response(const model::Fields& output, const std::vector<std:
   return {200, json::serialize(answer)};
 }
 
-HttpResponse method_response(const model::Method& method, const model::Input& input,
-                             Result<model::Fields> output) {
+HttpResponse method_response(const HttpRequest& sent, const model::Method& method,
+                             const model::Input& input, Result<model::Fields> output) {
+  if (!output && sent.outcome != nullptr) sent.outcome->refusal = output.error();
   if (!output) output = failure_of(method, output.error());
   if (!output) return failure(output.error());
   return output_response(output.value(), ignored_arguments(method, input));
@@ -222,7 +223,7 @@ Result<model::Object> Api::checked_target(const CallPtr& call, model::Snapshot& 
   if (!object) {
     refuse(call, object.error());
   } else if (auto error = check_arguments(method, {object.value(), request.input})) {
-    call->respond(method_response(method, request.input, *error));
+    call->respond(method_response(call->request, method, request.input, *error));
     return *error;
   }
   return object;
@@ -236,7 +237,8 @@ void Api::begin_method(const CallPtr& call, const std::shared_ptr<const WmiReque
   if (method.changes != nullptr) return change_by_method(call, request, object.value());
   Result<pb::Request> built =
       method.request == nullptr ? pb::Request() : method.request({object.value(), request->input});
-  if (!built) return call->respond(method_response(method, request->input, built.error()));
+  if (!built)
+    return call->respond(method_response(call->request, method, request->input, built.error()));
   if (built.value().body_case() == pb::Request::BODY_NOT_SET) {
     return await_outcome(call, request, object.value(), {});
   }
@@ -250,7 +252,7 @@ void Api::begin_method(const CallPtr& call, const std::shared_ptr<const WmiReque
 void Api::change_by_method(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
                            const model::Object& object) {
   const auto fail = [call, request](const Error& error) {
-    call->respond(method_response(*request->method, request->input, error));
+    call->respond(method_response(call->request, *request->method, request->input, error));
   };
   const Result<std::vector<records::Change>> changes =
       request->method->changes({object, request->input});
@@ -270,7 +272,7 @@ void Api::change_by_method(const CallPtr& call, const std::shared_ptr<const WmiR
 void Api::await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequest>& request,
                         const model::Object& identity, const pb::Reply& reply) {
   const Duration wait = std::clamp(request->waited, kShortestWait, kLongestWait);
-  const auto attempt = [this, request, type = identity.type, key = identity.key, reply,
+  const auto attempt = [this, call, request, type = identity.type, key = identity.key, reply,
                         wait](bool is_last) -> std::optional<HttpResponse> {
     const model::Method& method = *request->method;
     model::Snapshot snapshot{node_.state(), nullptr, node_.subnet()};
@@ -279,10 +281,10 @@ void Api::await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequ
     snapshot.computer = node.value();
     snapshot.computers = request->computers;
     const Result<model::Object> object = find_object(*type, snapshot, key);
-    if (!object) return method_response(method, request->input, object.error());
+    if (!object) return method_response(call->request, method, request->input, object.error());
     const Duration waited = request->waited + (is_last ? wait : 0);
     model::Outcome outcome = method.outcome({object.value(), request->input, waited}, reply);
-    if (outcome) return method_response(method, request->input, std::move(*outcome));
+    if (outcome) return method_response(call->request, method, request->input, std::move(*outcome));
     if (!is_last) return std::nullopt;
     return output_response({}, {}, {{"task", reply.task()}, {"waited_ms", waited / kMillisecond}});
   };

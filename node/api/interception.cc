@@ -15,6 +15,7 @@
 #include "cluster/base/unicode.h"
 #include "node/api/governing_route.h"
 #include "node/api/service.h"
+#include "node/http/error_json.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {
@@ -92,8 +93,14 @@ boost::json::object arrival_message(const HttpRequest& request, const HttpRoute&
           {"id", request.request_id}};
 }
 
-boost::json::object response_message(const HttpResponse& response, const NodeService& /*node*/) {
+boost::json::object response_message(const HttpResponse& response, const HttpOutcome& outcome,
+                                     const NodeService& /*node*/) {
+  if (response.status < 400 && outcome.refusal && outcome.task == 0) {
+    return {{"status", http_status(outcome.refusal->code)},
+            {"body", intercepted_part(error_body(*outcome.refusal))}};
+  }
   return {{"status", response.status},
+          {"task", outcome.task},
           {"body", response.status < 400 ? "" : intercepted_part(response.body.text())}};
 }
 
@@ -119,15 +126,18 @@ class InterceptingHandler : public std::enable_shared_from_this<InterceptingHand
         [self = shared_from_this(), sweep, request,
          respond](const std::optional<HttpResponse>& replacement) {
           if (replacement) return respond(*replacement);
-          self->serve_(request,
-                       std::bind_front(&InterceptingHandler::show_response, self, sweep, respond));
+          HttpRequest observed = request;
+          observed.outcome = std::make_shared<HttpOutcome>();
+          self->serve_(observed, std::bind_front(&InterceptingHandler::show_response, self, sweep,
+                                                 observed.outcome, respond));
         });
   }
 
  private:
-  void show_response(const std::shared_ptr<SweepConnection>& sweep, const Respond& respond,
+  void show_response(const std::shared_ptr<SweepConnection>& sweep,
+                     const std::shared_ptr<HttpOutcome>& outcome, const Respond& respond,
                      const HttpResponse& made) const {
-    ask(sweep, std::bind_front(response_message, made),
+    ask(sweep, std::bind_front(response_message, made, *outcome),
         [respond, made](const std::optional<HttpResponse>& replacement) {
           respond(replacement.value_or(made));
         });

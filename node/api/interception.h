@@ -7,7 +7,10 @@
 //
 //   before serving      {node, leader, last_event, time_ns, operation, is_change,
 //                        is_machine_command, method, target, body, id, origin, agent}
-//   before responding   {status, body, last_event, time_ns}
+//   before responding   {status, body, task, last_event, time_ns}
+//
+// A refusal has the status and the body of an error here, even if the client gets it as a return
+// value. `task` is the task that the request has begun, and is missing or 0 without one.
 //
 // The reply {} lets the request continue. {status, body} replaces the response, and {close: true}
 // closes the client's connection without one. After either reply to the first message, the request
@@ -33,6 +36,9 @@ inline constexpr const char* kInterceptionSocket = "requests.sock";
 inline constexpr const char* kSweepUserAgent = "failsim-sweep";
 inline constexpr std::size_t kLongestInterceptedMessage = std::size_t{160} << 10;
 inline constexpr std::size_t kLongestSweepReply = 4096;
+// Windows reports RPC_S_CALL_FAILED if a connection breaks after a call was sent. Unlike a broken
+// connection, this error makes none of failsim's own clients repeat the request.
+inline constexpr auto kAnswerLost = static_cast<Code>(1726);
 
 // Returns null once a simulated node has ended.
 using FindNode = std::function<const NodeService*()>;

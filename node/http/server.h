@@ -41,6 +41,12 @@ struct Asker {
   std::stop_source departure;  // It tells other threads and callbacks the same.
 };
 
+// What the cluster has made of a change, which a response with status 200 need not show.
+struct HttpOutcome {
+  std::uint64_t task = 0;
+  std::optional<Error> refusal;
+};
+
 struct HttpRequest {
   std::string method;      // as sent, for example "POST"; GET where HEAD was sent
   std::string target;      // path and query, as sent
@@ -58,6 +64,7 @@ struct HttpRequest {
   std::string origin = {};  // This is the header Request-Origin (node/api/request_origin.h).
   std::string time_limit = {};  // the header kTimeLimitHeader
   bool is_proven = false;  // The client knows the cluster secret, as failsim's own programs do.
+  std::shared_ptr<HttpOutcome> outcome = nullptr;  // If it is set, the handler fills it in.
 };
 
 // The text of an answer, which all who get the same one share.

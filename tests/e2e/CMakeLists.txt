@@ -59,6 +59,7 @@ add_executable(e2e_test
   sweep_checks_test.cc
   sweep_faults_test.cc
   sweep_replay_test.cc
+  sweep_ledger_test.cc
   sweep_model_test.cc
   sweep_page_test.cc
   sweep_test.cc

@@ -90,13 +90,13 @@ TEST_F(SingleRun, NamesEveryFaultThatNeverStruckEvenAfterHarm) {
   EXPECT_PRED2(includes_text,
                run_once("--fault 'kill node-1 at=1h' --fault 'kill node-3 at=2h'",
                         "failsim node kill node-2", 1),
-               "WARNING  the fault `kill node-1` was not injected: the program had already ended; "
+               "Note that the fault `kill node-1` was not injected: the program had already ended; "
                "the fault `kill node-3` was not injected");
   const std::string failpoint = "-o json --fault 'failpoint " + std::string(fault::kFailPoint) +
                                 " terms=return(" + std::string(fault::kFailWord) + ")'";
   run_once(failpoint, "true", 3);
   EXPECT_EQ(result_.at("check"), "missed");
-  run_once(failpoint, "! failsim migrate web", 0);
+  run_once(failpoint + " --allow migrate/web", "! failsim migrate web", 0);
 }
 
 TEST_F(SingleRun, TakesTheCaseOfASweep) {

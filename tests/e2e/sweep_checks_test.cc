@@ -71,26 +71,22 @@ class SweepChecks : public ClusterTest {
 
   const json::value& swept() const { return result_.at("runs").at(0); }
 
-  // Returns the outcome of the case, and the checks in its field `unfinished`.
-  std::string cautions(const std::string& fault, const std::string& script,
-                       const std::vector<std::string>& options = {}) {
-    std::string text = outcome(fault, script, options);
-    for (const json::value& one : swept().at("unfinished").as_array())
-      text += ", " + cli::plain(one.at("check"));
-    return text;
-  }
-
   std::string cluster_file_ = kCheckedCluster;
   json::object result_;
 };
 using DeepSweepChecks = SweepChecks;
 
-TEST_F(SweepChecks, WarnOfACrashInTheBaseline) {
-  EXPECT_EQ(outcome("1:answer-slow", "f node pause B; cycle B; f node resume B"), "done");
-  EXPECT_EQ(result_.at("warnings").at(0).at("text"), "VM web was restarted");
+TEST_F(SweepChecks, FailABaselineThatDoesHarmUnlessItIsAllowed) {
+  const std::string script = "f node pause B; cycle B; f node resume B";
+  const std::string error = outcome("1:answer-slow", script);
+  EXPECT_NE(error.find("Even without a fault, VM web was restarted."), error.npos) << error;
+  EXPECT_NE(error.find("--allow restarted:killNode/B"), error.npos) << error;
+  EXPECT_EQ(outcome("1:answer-slow", script, {"--allow", "restarted:killNode/B"}), "done");
+  EXPECT_EQ(result_.at("allowed"), json::array{"VM web was restarted"});
+  EXPECT_EQ(result_.at("warnings"), json::array());
 }
 
-TEST_F(DeepSweepChecks, WarnOfAForgottenCleanUp) {
+TEST_F(DeepSweepChecks, DoubtAForgottenCleanUp) {
   const std::string setting = "f property set cluster AutoBalancerLevel 3;";
   const std::string pause = "f node pause A; f node resume A;";
   const std::string stop = "f vm shutdown web;";
@@ -102,9 +98,10 @@ TEST_F(DeepSweepChecks, WarnOfAForgottenCleanUp) {
   EXPECT_EQ(result_.at("warnings"), json::array());
 }
 
-TEST_F(DeepSweepChecks, MarkACleanUpThatARetryWouldFinish) {
-  EXPECT_EQ(outcome("2:refused", "f vm shutdown web; f vm start web"), "gave-up");
-  EXPECT_EQ(swept().at("unfinished").at(0).at("check"), "not retried");
+TEST_F(SweepChecks, FindACleanUpThatARetryWouldFinish) {
+  expect_found(
+      {{"StartsOnce", "2:refused", "f vm shutdown web; f vm start web [#|| f vm start web]",
+        "harm not retried", "done"}});
 }
 
 TEST_F(SweepChecks, DoNotBlameTheProgramForAConditionThatTheFaultBreaks) {
@@ -150,8 +147,8 @@ TEST_F(DeepSweepChecks, ExcuseWhatTheProgramCouldNotKnowOrUndo) {
                 .find("harm"),
             std::string::npos)
       << result_;
-  EXPECT_EQ(outcome("1:answer-lost", "f vm shutdown web; f vm start web"), "gave-up");
-  EXPECT_EQ(swept().at("unfinished").at(0).at("text"), "VM web is TurnedOff instead of Running");
+  EXPECT_EQ(outcome("1:answer-lost", "f vm shutdown web; f vm start web"), "harm not retried");
+  EXPECT_EQ(outcome("1:quorum-lost", "f vm shutdown web; f vm start web"), "gave-up");
   EXPECT_EQ(outcome("start/B:node-paused", "is 'vm(web).owner == A' || f migrate web --to A"),
             "done");
 }
@@ -193,11 +190,11 @@ TEST_F(SweepChecks, KnowWhatAMonitorReadsThroughWmi) {
             "false-success unnoticed");
 }
 
-TEST_F(SweepChecks, OnlyWarnOfWhatAMonitorNeedNotWatch) {
+TEST_F(SweepChecks, DoNotRequireWhatAMonitorNeedNotWatch) {
   const std::string web = "f vm list --select name,state | grep web";
-  EXPECT_EQ(cautions("start/B:node-dead", web), "done, not watched");
-  EXPECT_EQ(cautions("start/C:role-failed", web), "done, not watched");
-  EXPECT_EQ(cautions("start/B:role-failed", web), "done");
+  EXPECT_EQ(outcome("start/B:node-dead", web), "done");
+  EXPECT_EQ(outcome("start/C:role-failed", web), "done");
+  EXPECT_EQ(outcome("start/B:role-failed", web), "done");
   EXPECT_EQ(outcome("start/B:node-dead", "f status >/dev/null 2>&1 || true; " + web),
             "false-success unnoticed");
 }
@@ -206,16 +203,13 @@ TEST_F(SweepChecks, RequireEveryMonitorToShowThatItCannotRead) {
   const std::string silent = "f vm list 2>/dev/null | grep Failed || echo OK";
   EXPECT_EQ(outcome("start:quorum-lost", silent), "false-success unnoticed");
   EXPECT_EQ(outcome("failsim-vm-list:read-fails", silent), "false-success unnoticed");
-  EXPECT_EQ(cautions("failsim-vm-list:read-fails", "f vm list | grep Failed || echo OK"),
-            "done, still healthy");
+  EXPECT_EQ(outcome("failsim-vm-list:read-fails", "f vm list | grep Failed || echo OK"),
+            "false-success still healthy");
 }
 
-TEST_F(SweepChecks, WarnOfASecondNodeOutOfService) {
-  const std::string script = "f node drain B; f node resume B";
-  EXPECT_EQ(cautions("start/A:node-paused", script), "done, second node");
-  EXPECT_EQ(swept().at("unfinished").at(0).at("text"),
-            "B was paused while somebody else had paused A");
-  EXPECT_EQ(cautions("start/B:node-paused", "f node drain B"), "done");
+TEST_F(SweepChecks, LetAProgramWorkBesideSomebodyElsesPause) {
+  EXPECT_EQ(outcome("start/A:node-paused", "f node drain B; f node resume B"), "done");
+  EXPECT_EQ(outcome("start/B:node-paused", "f node drain B"), "done");
 }
 
 TEST_F(SweepChecks, DoNotLetSomebodyElsesPauseExcuseTheProgram) {
@@ -258,31 +252,31 @@ TEST_F(SweepChecks, DoNotHoldAHealedFaultAgainstASecondRun) {
       << result_;
 }
 
-TEST_F(SweepChecks, WarnOfAFailedMoveThatAFailoverHides) {
+TEST_F(SweepChecks, FindAFailedMoveThatAFailoverHides) {
   const std::string script = "f migrate web --to A || true";
   const std::string preference = "f property set group/web PreferredOwners C; sleep 1;";
-  EXPECT_EQ(cautions("migrate/web:source-dies-during", preference + script), "done, failed change");
-  EXPECT_EQ(
-      cautions("migrate/web:source-dies-during", preference + script + "; sleep 9; " + script),
-      "done");
+  EXPECT_EQ(outcome("migrate/web:source-dies-during", preference + script),
+            "false-success failed change");
+  EXPECT_EQ(outcome("migrate/web:source-dies-during", preference + script + "; sleep 9; " + script),
+            "done");
 }
 
 TEST_F(SweepChecks, GiveNoCreditForAFailoverAfterTheExit) {
   const std::vector<std::string> windows = {"--profile", "2025"};
   const std::string preference = "f property set group/web PreferredOwners A; sleep 1;";
-  EXPECT_EQ(cautions("migrate/web:source-dies-during",
-                     preference + "f migrate web --to A --timeout 5s || true", windows),
-            "done, failed change")
+  EXPECT_EQ(outcome("migrate/web:source-dies-during",
+                    preference + "f migrate web --to A --timeout 5s || true", windows),
+            "false-success failed change")
       << result_;
 }
 
-TEST_F(SweepChecks, DoubtADrainThatTheDeathOfItsNodeEnded) {
+TEST_F(SweepChecks, FindADrainThatTheDeathOfItsNodeEnded) {
   const std::vector<std::string> windows = {"--profile", "2025"};
-  EXPECT_EQ(cautions("pauseNode/B:source-dies-during", "f node drain B || true", windows),
-            "done, failed change")
+  EXPECT_EQ(outcome("pauseNode/B:source-dies-during", "f node drain B || true", windows),
+            "false-success failed change")
       << result_;
-  EXPECT_EQ(cautions("start/B:node-dead", "f node drain B || true"), "done, failed change");
-  EXPECT_EQ(cautions("start/B:node-dead", "! is 'node(B).state == Up' || f node drain B"), "done");
+  EXPECT_EQ(outcome("start/B:node-dead", "f node drain B || true"), "false-success failed change");
+  EXPECT_EQ(outcome("start/B:node-dead", "! is 'node(B).state == Up' || f node drain B"), "done");
 }
 
 TEST_F(SweepChecks, TakeTheVotesFromTheCluster) {
@@ -364,7 +358,8 @@ TEST_F(DeepSweepChecks, FindDeletedObjects) {
        "done",
        {"--setup", "failsim vm create old && failsim vm create new"}},
   });
-  EXPECT_EQ(outcome("2:refused", "f vm rename web --to old; f vm rename old --to web"), "gave-up");
+  EXPECT_EQ(outcome("2:refused", "f vm rename web --to old; f vm rename old --to web"),
+            "harm not retried");
 }
 
 TEST_F(DeepSweepChecks, ApplyTheUsersChecksOnceALastingFaultIsHealed) {
@@ -381,8 +376,8 @@ TEST_F(DeepSweepChecks, ApplyTheUsersChecksOnceALastingFaultIsHealed) {
 
 TEST_F(DeepSweepChecks, FindBugsInBackups) {
   expect_found({
-      {"HidesAFailedCleanUp", "2:refused", "f vm shutdown web; f vm start web [|| true#]",
-       "false-success state", "gave-up"},
+      {"HidesAFailedCleanUp", "2:refused",
+       "f vm shutdown web; f vm start web || [true#f vm start web]", "false-success state", "done"},
       {"CopiesARunningVm", "1:refused",
        "f vm shutdown web [|| true#]; f checkpoint create web --name cold; f vm start web || true",
        "false-success never stopped", "gave-up"},

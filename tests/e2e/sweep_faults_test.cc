@@ -28,9 +28,7 @@ class SweepFaults : public ClusterTest {
     for (const json::value& run : result.at("runs").as_array()) {
       EXPECT_TRUE(run.at("verdict") != "inconclusive" || run.at("outcome") == "hang") << run;
       found[cli::plain(run.at("case"))] = cli::plain(run.at("outcome"));
-      for (const json::value& left : run.at("unfinished").as_array()) {
-        if (left.at("check") == "no deadline") found[cli::plain(run.at("case"))] += ", no deadline";
-      }
+      if (run.at("check") == "no deadline") found[cli::plain(run.at("case"))] += ", no deadline";
     }
     return found;
   }
@@ -65,7 +63,7 @@ TEST_F(SweepFaults, KeepRefusingOnlyWhatTheProgramRetries) {
                      "failsim node pause A; until failsim node resume A; do sleep 300; done"),
             (Outcomes{{"pauseNode/A:refused", "gave-up"},
                       {"resumeNode/A:refused", "done"},
-                      {"resumeNode/A:refused-again", "done, no deadline"}}));
+                      {"resumeNode/A:refused-again", "hang, no deadline"}}));
 }
 
 TEST_F(SweepFaults, ExcuseACleanUpThatIsRefusedUntilItsDeadline) {
@@ -82,7 +80,7 @@ TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
                "failsim node drain B --no-wait; "
                "while failsim wait 'node(B).status has DrainInProgress' --timeout 0; "
                "do sleep 300; done; failsim wait 'node(B).status has DrainCompleted' --timeout 0"),
-      (Outcomes{{"pauseNode/B:migration-stuck", "gave-up, no deadline"}}));
+      (Outcomes{{"pauseNode/B:migration-stuck", "hang, no deadline"}}));
   EXPECT_EQ(outcomes(options, "failsim node drain B"),
             (Outcomes{{"pauseNode/B:migration-stuck", "gave-up"}}));
 }
@@ -102,10 +100,10 @@ exit(1)')sh";
             (Outcomes{{"pauseNode/A:refused", "hang"}}));
 }
 
-TEST_F(SweepFaults, WarnOfARequestWithoutATimeout) {
+TEST_F(SweepFaults, FindARequestWithoutATimeout) {
   const std::string request = R"sh(curl -f -d {} "${FAILSIM_URLS%%,*}/v1/nodes/A/pause" )sh"
                               R"sh(-H "Authorization: Bearer $(cat "$FAILSIM_TOKEN_FILE")")sh";
-  for (const auto& [limit, outcome] : Outcomes{{"", "done, no deadline"}, {" -m 30", "gave-up"}}) {
+  for (const auto& [limit, outcome] : Outcomes{{"", "hang, no deadline"}, {" -m 30", "gave-up"}}) {
     EXPECT_EQ(outcomes("--on virtual --profile 2025 --kinds answer-stuck", request + limit),
               (Outcomes{{"pauseNode/A:answer-stuck", outcome}}));
   }

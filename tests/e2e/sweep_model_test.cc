@@ -96,29 +96,23 @@ TEST_F(SweepModel, DoesNotRequireARequestThatChangesNothing) {
             Verdicts{"setProperty/group%2Fweb/Priority:refused pass -"});
 }
 
-TEST_F(SweepModel, DoesNotSayThatASingleRunDidItsJobAfterARefusal) {
-  const std::string run = "failsim run --on virtual -- sh -c 'failsim node resume node-2 || ";
-  EXPECT_FALSE(includes_text(shell(run + "true'").out, "did its job"));
-  EXPECT_TRUE(
-      includes_text(shell(run + "{ failsim node pause node-2; failsim node resume node-2; }'").out,
-                    "did its job"));
-}
-
-TEST_F(SweepModel, WarnsOfAMonitorThatHasExitCodesButOnlyPrintsAnAlarm) {
-  const auto warns = [this](const std::string& if_blind, const std::string& if_down) {
+TEST_F(SweepModel, FailsAMonitorThatHasExitCodesButOnlyPrintsAnAlarm) {
+  const auto fails = [this](const std::string& if_blind, const std::string& if_down) {
     cli::replace_file(base_ / "check.sh", "nodes=$(failsim node list) || { echo UNKNOWN; exit " +
                                               if_blind + "; }\n" +
                                               "case $nodes in *Down*) echo CRITICAL; exit " +
                                               if_down + ";; esac; echo OK");
     const Outcome outcome =
         shell("failsim fault sweep --on virtual --kinds node-dead,read-fails -- sh check.sh");
-    EXPECT_EQ(outcome.exit, 0) << outcome.out;
-    return includes_text(outcome.out, "only printed the fault");
+    const bool is_found = includes_text(outcome.out, "only printed this one");
+    EXPECT_EQ(outcome.exit, is_found ? 1 : 0) << outcome.out;
+    return is_found;
   };
-  EXPECT_TRUE(warns("3", "0"));
-  EXPECT_TRUE(warns("0", "2"));
-  EXPECT_FALSE(warns("3", "2"));
-  EXPECT_FALSE(warns("0", "0"));
+  EXPECT_TRUE(fails("3", "0"));
+  EXPECT_TRUE(fails("1", "0"));
+  EXPECT_TRUE(fails("0", "2"));
+  EXPECT_FALSE(fails("3", "2"));
+  EXPECT_FALSE(fails("0", "0"));
 }
 
 // Faults move roles, volumes and votes, and leave nodes and the witness down.

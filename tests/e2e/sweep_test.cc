@@ -186,9 +186,11 @@ TEST_F(FaultSweep, FindsWithAPairOfFaultsWhatOneCannot) {
 }
 
 TEST_F(FaultSweep, StopsAtItsBudget) {
-  EXPECT_EQ(verdicts(split("--on virtual --kinds refused --budget 1ms"), kPauseAndResume, 3),
-            Verdicts());
-  EXPECT_EQ(number_in(result_, "not_run"), 2U);
+  // The baseline takes longer than the budget, and does not count.
+  EXPECT_EQ(verdicts(split("--on processes --kinds refused --budget 200ms"),
+                     std::string("sleep 0.3; ") + kPauseAndResume, 0),
+            Verdicts{"pauseNode/node-2:refused pass -"});
+  EXPECT_EQ(number_in(result_, "not_run"), 1U);
 }
 
 TEST_F(FaultSweep, RunsInTheShardsOfACampaign) {

@@ -25,8 +25,6 @@ FOLDER = Path(__file__).resolve().parent / "maintenance"
 LEAST_MUTANTS = 40
 # With a time limit of the user's own, a hang ends the sweep, too.
 UNTIL_FOUND = ("--fail-fast", "--timeout", "3h")
-# The warning "second node" does not count. A correct program can get it, too, as evacuate.py does.
-WARNING_CHECKS = ("not retried", "no deadline")
 MARK = re.compile(r"  # (?:check|wait|clean-up): (?P<name>[a-z-]+)(?: `(?P<old>[^`]+)`(?: -> `(?P<new>[^`]+)`)?)?$")
 EMPTY_STATEMENTS = {".ps1": "", ".py": "pass", ".sh": ":"}
 
@@ -57,7 +55,7 @@ SURVIVORS = {
     "firmware/joined": "A node can be resumed while it boots, and the wait for the repair also waits for the node.",
 }
 
-# A warning does not end a sweep. To save time, these mutants first get only some of the default kinds.
+# To save time, these mutants first get only some of the default kinds.
 FIRST_KINDS = {
     "reboot/resume": "refused",
     "backup/deadline": "refused,refused-again",
@@ -76,7 +74,7 @@ class Signal(Enum):
     FINDING = "finding"
     HANG = "hang"
     FAILED_BASELINE = "failed baseline"
-    WARNING = "warning"
+    DOUBTED_BASELINE = "doubted baseline"
     NONE = "survived"
 
 
@@ -141,24 +139,18 @@ def sweep(version: Version, *options: str) -> dict[str, Any]:
     return result
 
 
-def warnings_of_runs(result: dict[str, Any]) -> list[str]:
-    return [f"{run['case']}: {left['text']}"
-            for run in result["runs"] for left in run["unfinished"] if left["check"] in WARNING_CHECKS]
-
-
 def signal_of(result: dict[str, Any]) -> tuple[Signal, str]:
     """Returns a signal with its text. Those of the baseline come first, as they do for the user."""
     if result["ended"] == "baseline-failed":
         return Signal.FAILED_BASELINE, result["error"]
     if result["warnings"]:
-        return Signal.WARNING, result["warnings"][0]["text"]
+        return Signal.DOUBTED_BASELINE, result["warnings"][0]["text"]
     for run in result["runs"]:
         if run["outcome"] == "hang":
             return Signal.HANG, run["case"]
         if run["verdict"] == "fail":
             return Signal.FINDING, f"{run['case']}: {run['problems'][0]}"
-    warnings = warnings_of_runs(result)
-    return (Signal.WARNING, warnings[0]) if warnings else (Signal.NONE, "")
+    return Signal.NONE, ""
 
 
 def deciding_sweep(version: Version) -> dict[str, Any]:
@@ -174,7 +166,7 @@ def deciding_sweep(version: Version) -> dict[str, Any]:
 def errors_of_original(version: Version, result: dict[str, Any]) -> list[str]:
     print(f"{version.name}: {result['passed']} of {len(result['runs'])} runs pass", flush=True)
     errors = [f"{run['case']}: {run['problems']}" for run in result["runs"] if run["verdict"] != "pass"]
-    errors += [warning["text"] for warning in result["warnings"]] + warnings_of_runs(result)
+    errors += [warning["text"] for warning in result["warnings"]]
     if result["ended"] != "complete" or not result["runs"]:
         errors.append(f"The sweep is not complete: {result['error']}")
     return [f"{version.name}: {error}" for error in errors]

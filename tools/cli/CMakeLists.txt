@@ -11,6 +11,7 @@ add_library(failsim_cli STATIC
   exit_codes.cc
   group_history.cc
   group_needs.cc
+  failed_command.cc
   import_option.cc
   inventory.cc
   launch_options.cc

@@ -18,6 +18,7 @@
 #include "tools/cli/aliases.h"
 #include "tools/cli/command_groups.h"
 #include "tools/cli/exit_codes.h"
+#include "tools/cli/failed_command.h"
 #include "tools/cli/named_verb.h"
 #include "tools/cli/pages/limits.h"
 #include "tools/cli/pages/man_page.h"
@@ -412,7 +413,18 @@ int CommandLine::run(int count, const char* const* words) {
   add_command_to_user_agent(declared.verb->path);
   const Arguments arguments = arguments_of(declared);
   check_report_option(arguments);
-  return declared.verb->run(context, arguments);
+  try {
+    return declared.verb->run(context, arguments);
+  } catch (const Failure& failure) {
+    const std::vector<Argument>& all = declared.verb->arguments;
+    const bool has_object =
+        !all.empty() && !all.front().name.starts_with('-') && arguments.given(all.front().name);
+    if (!arguments.given("--check")) {
+      note_failed_command(declared.verb->path,
+                          has_object ? arguments.all(all.front().name).front() : "", failure.error);
+    }
+    throw;
+  }
 }
 
 // How errors are to be shown, even when the words could not be parsed.

@@ -61,6 +61,9 @@ std::vector<Argument> sweep_run_arguments() {
        repeated_option(
            "--check", "COMMAND",
            "A shell command that must exit with 0 at the end of every run; may be repeated"),
+       repeated_option("--allow", "NAME",
+                       "Accept the finding that a report shows with this name, such as intended "
+                       "harm or an expected refusal; may be repeated"),
        option("--timeout", "DURATION",
               "The program fails unless it ends within this time, on the cluster's clock. The "
               "default limit only makes a run inconclusive"),
@@ -209,6 +212,7 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
   options.expect = arguments.all("--expect");
   options.always = arguments.all("--always");
   options.checks = arguments.all("--check");
+  options.allowed = arguments.all("--allow");
   if (arguments.given("--timeout"))
     options.timeout = sweep_time(arguments, "--timeout", kMaximumDuration);
   options.is_fault_duration_given = arguments.given("--for");

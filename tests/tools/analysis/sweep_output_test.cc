@@ -5,6 +5,7 @@
 
 #include "cluster/base/random.h"
 #include "tools/analysis/sweep/judge/judgement.h"
+#include "tools/analysis/sweep/replay/saved_baseline.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {

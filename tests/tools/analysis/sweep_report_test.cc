@@ -50,8 +50,7 @@ class SweepReport : public testing::Test {
   json::object add(Outcome outcome, std::uint64_t line = 2, std::optional<Problem> doubt = {}) {
     Trial trial{.faults = {{&sweep_fault_named("refused"), 1, run_.changes.front()}},
                 .runs = {&run_},
-                .judgement = {outcome},
-                .doubt = std::move(doubt),
+                .judgement = {.outcome = outcome, .doubt = std::move(doubt), .made_changes = 1},
                 .replay = "replay <i>"};
     if (outcome >= Outcome::kFalseSuccess)
       trial.judgement.problems = {
@@ -90,7 +89,8 @@ TEST_F(SweepReport, CountsOutcomesApartAndKeepsTheVerdicts) {
   EXPECT_EQ(exit_code_of(result), 1);
   for (const std::string_view name : kOutcomeNames) EXPECT_EQ(result.at("outcomes").at(name), 1);
   EXPECT_PRED2(has, summary(result),
-               "\n7 runs: 3 passed, 2 failed, 2 inconclusive.\n   1  did its job\n   1  gave up");
+               "\n7 runs: 3 passed, 2 failed, 2 inconclusive.\n   1  made the changes that it "
+               "requested\n   1  gave up");
   EXPECT_PRED2(has, file("junit.xml"), R"(tests="7" failures="2" errors="2" skipped="0")");
   EXPECT_TRUE(file("sweep.json").starts_with(R"({"sweep":1,)"));
 }
@@ -186,25 +186,28 @@ TEST_F(SweepReport, KeepsTheWholeOutputOfAFailedBaseline) {
   EXPECT_PRED2(has, file("junit.xml"), "<error message=\"It failed.");
 }
 
-TEST_F(SweepReport, WarnsOfAScriptThatCouldNotDoEverything) {
-  run_.program.not_simulated = {"cmdlet Get-ADUser"};
-  run_.program.errors = {"No such user."};
-  report_->add_baseline(run_, {});
-  EXPECT_PRED2(has, summary(finish()), "does not simulate: cmdlet Get-ADUser\n");
-  EXPECT_PRED2(has, file("junit.xml"), "does not simulate: cmdlet Get-ADUser");
-  EXPECT_EQ(outcome_lines(report_->finish_single_run({.runs = {&run_}})).at(2),
-            "WARNING  the script goes on after an error: No such user.");
+TEST_F(SweepReport, DoesNotPassWithADoubtfulBaseline) {
+  add(Outcome::kDone);
+  EXPECT_EQ(exit_code_of(finish()), 0);
+  Baseline baseline;
+  baseline.warnings = {{"paused", "A is left paused", "pauseNode/A@2"}};
+  report_->add_baseline(run_, baseline);
+  EXPECT_EQ(exit_code_of(finish()), 3);
+  EXPECT_PRED2(has, summary(finish()),
+               "INCONCLUSIVE  without any fault, A is left paused\n"
+               "      to accept it: --allow paused:pauseNode/A\n");
+  EXPECT_PRED2(has, file("junit.xml"), R"(errors="1")");
 }
 
-TEST_F(SweepReport, WarnsOfErrorHandlingThatIsNotSimulatedAndCountsEveryRun) {
-  for (const char* missing : {"cmdlet A", "cmdlet B", "cmdlet C", "cmdlet D", "cmdlet E"}) {
-    run_.program.not_simulated = {missing};
-    add(Outcome::kGaveUp);
-  }
-  const std::string text = summary(finish());
-  EXPECT_PRED2(has, text, "WARNING  1 run used what failsim does not simulate: cmdlet A in pause");
-  EXPECT_PRED2(has, text, "2 more runs used what failsim does not simulate.");
-  EXPECT_PRED2(has, file("report.html"), "warning</span> 1 run used");
+TEST_F(SweepReport, ListsWhatWasAllowed) {
+  Baseline baseline;
+  baseline.allowed = {{"restarted", "VM web was restarted"}};
+  report_->add_baseline(run_, baseline);
+  add(Outcome::kDone);
+  const json::object result = finish();
+  EXPECT_EQ(exit_code_of(result), 0);
+  for (const std::string& text : {summary(result), file("report.html"), file("junit.xml")})
+    EXPECT_PRED2(has, text, "--allow has accepted this: VM web was restarted.");
 }
 
 TEST_F(SweepReport, IncludesTheSecondCopyInTheFigures) {

@@ -18,13 +18,12 @@ add_library(sweep STATIC
   faults/wait_tracker.cc
   faults/work_faults.cc
   judge/baseline.cc
-  judge/deadlines.cc
   judge/differences.cc
   judge/disruptions.cc
   judge/end_checks.cc
   judge/end_state.cc
-  judge/foreign_absence.cc
   judge/judgement.cc
+  judge/ledger.cc
   judge/milestones.cc
   judge/monitor_checks.cc
   judge/output_pattern.cc
@@ -70,6 +69,7 @@ add_library(sweep STATIC
   replay/recorded_sweep.cc
   replay/replay_line.cc
   replay/request_log.cc
+  replay/saved_baseline.cc
   run_account.cc
   runner.cc
   secrets.cc

@@ -36,6 +36,7 @@ struct Mocks {
   fs::path file;     // The path is as it was typed.
   std::string text;  // It has been converted to UTF-8.
   std::vector<std::string> functions = {};
+  std::vector<std::string> programs = {};  // These functions stand for programs.
   std::vector<std::string> modules = {};
 };
 
@@ -60,7 +61,8 @@ struct Options {
 
   std::vector<std::string> expect;  // conditions
   std::vector<std::string> always;
-  std::vector<std::string> checks;  // shell commands
+  std::vector<std::string> checks;   // shell commands
+  std::vector<std::string> allowed;  // names of findings
 
   std::optional<Milliseconds> timeout;  // The program has to end within this time.
   Milliseconds fault_duration{0};

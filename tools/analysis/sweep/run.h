@@ -111,6 +111,8 @@ struct Run {
   // These requests have a name but no number: reads, and the local `failsim node kill|start|stop`.
   std::vector<Request> reads;
   std::vector<Request> power_actions;
+  // These cmdlets and commands have failed to make their change, with or without a request.
+  std::vector<Request> failed_calls;
   std::set<ReadKind> read_kinds;  // The reads of PowerShell properties are left out.
   std::vector<Entry> timeline;
   std::vector<LongWait> long_waits;

@@ -124,7 +124,8 @@ SingleRunEnd run_single(const Options& options, const std::vector<std::string>& 
   } catch (const Interrupted&) {
     return report_single_run(
         options, faults,
-        {.runs = addresses_of(runs), .doubt = Problem{"interrupted", "the run was interrupted"}});
+        {.runs = addresses_of(runs),
+         .judgement = {.doubt = Problem{"interrupted", "the run was interrupted"}}});
   }
 }
 

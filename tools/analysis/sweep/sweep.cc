@@ -44,6 +44,7 @@ class Sweep {
   SweepEnd run() {
     try {
       prepare();
+      began_ = std::chrono::steady_clock::now();
       run_all(first_cases());
       run_all(std::exchange(later_cases_, {}));
       if (planned_ == finished_) return {finish(Ending::kComplete)};
@@ -158,7 +159,6 @@ class Sweep {
   // The members are initialised in the order of the steps that start a sweep.
   const Options& options_;
   SweepProgress progress_;
-  const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   const json::object fingerprint_ = fingerprint_of(options_);
   std::optional<RecordedSweep> recorded_ = usable_recording(options_, fingerprint_);
   const std::int64_t start_time_ns_ =
@@ -173,6 +173,7 @@ class Sweep {
 
   std::list<Run> baseline_runs_;
   std::optional<Preparation> preparation_;
+  std::chrono::steady_clock::time_point began_;  // The budget starts after the baseline.
   std::size_t planned_ = 0;
   std::atomic<std::size_t> finished_ = 0;
   std::atomic<bool> is_failing_fast_ = false;

@@ -7,6 +7,7 @@
 #include "cluster/base/incarnation.h"
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
+#include "node/api/interception.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
@@ -161,8 +162,15 @@ Task<> SupervisedCluster::order(control::MachineOrder order) {
   if (order.shutdown.delay && !is_witness(order.member)) {
     const node::ComputerStatus status = computer(order.member);
     if (status.state == node::ComputerState::kOn && !status.is_shutdown_scheduled) {
-      client_.write("POST", "/v1/computers/" + node_name(order.member) + "/announce-shutdown",
-                    {{"restarts", order.shutdown.restarts}});
+      try {
+        client_.write("POST", "/v1/computers/" + node_name(order.member) + "/announce-shutdown",
+                      {{"restarts", order.shutdown.restarts}});
+      } catch (const Failure& failure) {
+        // The computer has accepted the shutdown, and only its answer was lost.
+        if (failure.error.code == node::kAnswerLost)
+          command_supervisor(directory_, machine_command(order));
+        throw;
+      }
     }
   }
   command_supervisor(directory_, machine_command(order));

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::size_t kMostRows = 1000;
 constexpr std::size_t kLongestNameBytes = 120;
-constexpr std::size_t kMostMissingBytes = 64 << 10;
+constexpr std::size_t kMostMissingBytes = 1 << 20;
+constexpr std::size_t kLongestCallBytes = 8 << 10;
 
 std::string kept_text(const std::string& text) {
   return as_one_line(cut_to_bytes(text, kLongestNameBytes));
@@ -62,8 +63,12 @@ void count_all(const cli::ClusterDirectory& directory, const std::vector<Asked>&
 void note_missing_command(const cli::ClusterDirectory& directory, const std::string& call) {
   const cli::fs::path file = cli::sweep::missing_commands_file(directory);
   const std::optional<std::string> known = cli::read_file(file);
-  const std::string line = kept_text(call) + "\n";
-  if (!known || known->size() > kMostMissingBytes || known->find(line) != std::string::npos) return;
+  if (!known) return;
+  const std::string line =
+      (known->size() > kMostMissingBytes ? "room for all failed calls"
+                                         : as_one_line(cut_to_bytes(call, kLongestCallBytes))) +
+      "\n";
+  if (known->find(line) != std::string::npos) return;
   if (!(std::ofstream(file, std::ios::app) << line << std::flush))
     cli::fail_errno("Recording a missing command failed", "");
 }

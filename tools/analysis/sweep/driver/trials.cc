@@ -1,12 +1,11 @@
 #include "tools/analysis/sweep/driver/trials.h"
 
 #include <algorithm>
-#include <iterator>
+#include <set>
 #include <sstream>
 #include <utility>
 
 #include "cluster/base/units.h"
-#include "node/incident/phrases.h"
 #include "tools/analysis/sweep/driver/interruption.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/base/files.h"
@@ -45,44 +44,18 @@ RunPlan prepared_plan(RunPlan plan, const Preparation& preparation) {
   return plan;
 }
 
-// The program may have done anything instead of a call that failed, so only harm can be judged.
-std::optional<Problem> doubt_about_calls(const Run& run, const Preparation* preparation) {
-  const auto doubt = [](const std::string& caller, const std::vector<std::string>& missing) {
-    return Problem{kMissingCommandCheck,
-                   "the " + caller + " called what failsim lacks: " + incident::first_few(missing)};
-  };
-  if (!run.program.missing_commands.empty()) return doubt(run.noun, run.program.missing_commands);
-  if (preparation == nullptr) return std::nullopt;
-  if (!preparation->missing_commands.empty())
-    return doubt("baseline", preparation->missing_commands);
-  if (!preparation->baseline.is_monitor || !preparation->baseline.displays_errors)
-    return std::nullopt;
-  return Problem{"failed calls",
-                 "even without a fault, the script displays errors and changes nothing, so it may "
-                 "be broken rather than a monitor"};
-}
-
-// A missing command is the likely cause of whatever else is wrong with a baseline.
-void check_baseline_and_calls(const Run& run) {
-  try {
-    check_baseline(run);
-  } catch (Failure& failure) {
-    if (const std::optional<Problem> doubt = doubt_about_calls(run, nullptr)) {
-      failure.error.message =
-          "The result is inconclusive, because " + doubt->text + ". " + failure.error.message;
-      failure.error.next = "Give it stand-ins with --mocks.";
-      failure.exit = kExitOfInconclusiveRun;
-    }
-    throw;
-  }
-}
-
-// Harm is certain, even if the run is otherwise incomplete.
-std::optional<Problem> doubt_about(const Run& run, const Judgement& judgement) {
-  if (judgement.outcome == Outcome::kHarm) return std::nullopt;
-  if (!run.missed_fault.empty()) return Problem{"missed", run.missed_fault};
-  if (run.in_progress.empty() || judgement.outcome == Outcome::kHang) return std::nullopt;
-  return Problem{"unfinished", "the cluster did not become idle: " + run.in_progress};
+// Any program may end with the error of a read that has failed. That does not make it a monitor
+// whose callers rely on its exit code, unless the code is Nagios' CRITICAL or UNKNOWN.
+bool has_chosen_exit_code(const Run& run) {
+  const int exit = run.program.exit.value_or(0);
+  ProgramEnd ending;
+  ending.output = last_line_of(run.program.output);
+  const bool ends_with_error =
+      !run.program.errors.empty() || !checks::complaints_in(ending).empty();
+  const bool is_blind = std::ranges::any_of(run.faults, [](const PerformedFault& fault) {
+    return fault.kind == "quorum-lost" || fault.kind == "read-fails";
+  });
+  return exit != 0 && (!is_blind || !ends_with_error || exit == 2 || exit == 3);
 }
 
 }  // namespace
@@ -102,19 +75,17 @@ void check_case_name(const std::string& typed) {
 Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs) const {
   RunPlan plan{.input = CommandInput::kEndsWhenRead};
   const Run& one = run_once(plan, first, runs);
-  check_baseline_and_calls(one);
+  check_baseline(one, options_.allowed);
   if (one.changes.empty() && one.power_actions.empty())
     plan.delay = options_.is_virtual ? kVirtualMonitorDelay : kRealMonitorDelay;
   const Run& two = run_once(plan, second, runs);
-  check_baseline_and_calls(two);
+  check_baseline(two, options_.allowed);
   Preparation preparation;
-  preparation.baseline = baseline_of(one, two);
+  preparation.baseline = baseline_of(one, two, options_.allowed);
   preparation.usual = {std::max(one.program.duration, two.program.duration),
                        std::max(one.program.real_duration, two.program.real_duration)};
   preparation.reads_input = one.program.has_met_end_of_input || two.program.has_met_end_of_input;
   preparation.cases = cases_of(one, two);
-  std::ranges::set_union(one.program.missing_commands, two.program.missing_commands,
-                         std::back_inserter(preparation.missing_commands));
   return preparation;
 }
 
@@ -138,7 +109,7 @@ Trial Trials::perform(RunPlan plan, const Preparation* preparation, Runner& runn
   } catch (const Failure& failure) {
     if (stop_.stop_requested()) throw Interrupted();
     if (!runner.has_cluster()) throw;
-    trial.doubt = {"error", "the run could not be observed: " + failure.error.message};
+    trial.judgement.doubt = {"error", "the run could not be observed: " + failure.error.message};
   }
   trial.runs = addresses_of(runs);
   trial.elapsed = std::chrono::duration_cast<std::chrono::milliseconds>(
@@ -150,20 +121,32 @@ void Trials::run_and_judge(RunPlan plan, const Preparation* preparation, Runner&
                            std::list<Run>& runs, Trial& trial) const {
   if (preparation != nullptr) plan = prepared_plan(plan, *preparation);
   const Run& run = run_once(plan, runner, runs);
-  trial.judgement = preparation == nullptr ? judge_alone(run) : judge(preparation->baseline, run);
-  if (trial.judgement.outcome != Outcome::kHarm) trial.doubt = doubt_about_calls(run, preparation);
-  if (!trial.doubt) trial.doubt = doubt_about(run, trial.judgement);
-  const bool runs_again =
-      interrupts(plan.faults) || (options_.reruns && needs_rerun(trial.judgement));
-  if (preparation == nullptr || trial.doubt || !run.end || !runs_again) return;
-  plan.faults.clear();
-  const Run& again = run_once(plan, runner, runs, &run);
-  // The failure of a second run counts as harm, but a missing command may have caused it.
-  if (trial.judgement.outcome != Outcome::kHarm && !again.program.missing_commands.empty() &&
-      judge_alone(again).outcome != Outcome::kHarm)
-    trial.doubt = doubt_about_calls(again, preparation);
-  trial.judgement = judge(preparation->baseline, run, again);
-  if (!trial.doubt) trial.doubt = doubt_about(again, trial.judgement);
+  const Baseline* const baseline = preparation == nullptr ? nullptr : &preparation->baseline;
+  Judgement& judgement = trial.judgement;
+  judgement = judge(run, options_.allowed, baseline);
+  if (baseline == nullptr || judgement.doubt) return;
+  if (judgement.is_alarm_only_printed && uses_exit_codes(*preparation, runner)) {
+    Baseline strict = *baseline;
+    strict.uses_exit_codes = true;
+    judgement = judge(run, options_.allowed, &strict);
+  } else if (run.end && (interrupts(plan.faults) || (options_.reruns && needs_rerun(judgement)))) {
+    plan.faults.clear();
+    judgement = judge(run, options_.allowed, baseline, &run_once(plan, runner, runs, &run));
+  }
+}
+
+// The answer must not depend on the cases that a sweep, a shard or a replay has selected.
+bool Trials::uses_exit_codes(const Preparation& preparation, Runner& runner) const {
+  const std::lock_guard lock(mutex_);
+  if (uses_exit_codes_) return *uses_exit_codes_;
+  std::set<const SweepFault*> tried;
+  uses_exit_codes_ = std::ranges::any_of(preparation.cases, [&](const Case& one) {
+    if (runs_twice(one) || !tried.insert(one.back().fault).second) return false;
+    std::list<Run> runs;
+    const Run& run = run_once(prepared_plan({.faults = one}, preparation), runner, runs);
+    return has_chosen_exit_code(run);
+  });
+  return *uses_exit_codes_;
 }
 
 const Run& Trials::run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
@@ -173,7 +156,7 @@ const Run& Trials::run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
   replace_file(missing_commands_file(runner.directory()), "");
   previous == nullptr ? runner.run(plan, run) : runner.run_again(plan, *previous, run);
   if (stop_.stop_requested()) throw Interrupted();
-  run.program.missing_commands = read_missing_commands(runner.directory());
+  read_unseen_calls(runner.directory(), run);
   return run;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <list>
+#include <mutex>
 #include <stop_token>
 #include <string>
 
@@ -10,9 +11,6 @@
 #include "tools/analysis/sweep/runner.h"
 
 namespace failsim::cli::sweep {
-
-inline constexpr int kExitOfInconclusiveRun = 3;
-inline constexpr const char* kMissingCommandCheck = "missing command";
 
 // Throws a usage error unless the text has the form of a case, with known kinds of faults.
 void check_case_name(const std::string& typed);
@@ -38,9 +36,13 @@ class Trials {
                       const Run* previous = nullptr) const;
   void run_and_judge(RunPlan plan, const Preparation* preparation, Runner& runner,
                      std::list<Run>& runs, Trial& trial) const;
+  // Returns true if a monitor exits with an error under some kind of fault.
+  bool uses_exit_codes(const Preparation& preparation, Runner& runner) const;
 
   const Options& options_;
   const std::stop_token stop_;
+  mutable std::mutex mutex_;  // This guards the member below.
+  mutable std::optional<bool> uses_exit_codes_;
 };
 
 std::vector<const Run*> addresses_of(const std::list<Run>& runs);

@@ -84,7 +84,7 @@ std::list<Runner> start_runners(const Options& options, std::int64_t start_time_
   // Unlike the progress, these warnings are also printed with --output json.
   for (const std::string& warning : protect_host(options, scratch / "bin"))
     std::cerr << as_lines(warning) << '\n';
-  prepare_powershells(options.mocks, scratch);
+  prepare_powershells(options, scratch);
 
   // A launch forks, so all launches precede the runners, which may start threads.
   std::list<std::pair<ClusterDirectory, fs::path>> clusters;

@@ -79,7 +79,7 @@ void RequestRecorder::record_read(Request& request, Ticket& ticket) {
   const Origin& origin = request.origin;
   const bool is_of_property = origin.line != 0 && origin.cmdlet.empty();
   if (!is_of_property && run_.read_kinds.size() < kMostKeptReads)
-    run_.read_kinds.insert({origin.cmdlet.empty() ? request.command : origin.cmdlet, request.name});
+    run_.read_kinds.insert({caller_of(request), request.name});
   name_read(request);
   request.name += occurrence_suffix(actions_ + 1);
   if (!last_step_.empty()) request.title += " (after " + last_step_ + ")";
@@ -95,6 +95,10 @@ void RequestRecorder::ended(const Ticket& ticket, const Request& request) {
   // An attempt that has succeeded counts, whatever becomes of the others.
   if (request.status == 0 || (kept.status != 0 && kept.status < 400)) return;
   kept.status = request.status;
+  kept.is_served = request.is_served;
+  kept.refusal = request.refusal;
+  kept.message = request.message;
+  kept.task = request.task;
   kept.answered_ns = request.answered_ns;
   kept.stopped_after = request.stopped_after;
 }

@@ -1,9 +1,11 @@
 #include "tools/analysis/sweep/faults/request.h"
 
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "cluster/base/unicode.h"
+#include "cluster/state/control_code.h"
 #include "node/api/arguments.h"
 #include "node/api/request_origin.h"
 #include "node/api/routes.h"
@@ -73,10 +75,26 @@ bool starts_or_stops_node(const std::vector<std::string>& words) {
          (words[1] == "start" || words[1] == "stop" || words[1] == "kill");
 }
 
-// Msvm_ComputerSystem.RequestStateChange has a number where the HTTP API has a verb.
-bool requests_running_state(const json::object& body) {
-  const std::string state = plain_in(object_in(body, "arguments"_opt), "RequestedState"_opt);
-  return state == "2" || state == "32777";
+// Returns the word of the HTTP API for what the request does, where its verb leaves that open.
+std::string action_word(const Request& request, const node::Target& target,
+                        const json::object& body) {
+  static const std::map<std::string, std::string> kRequestedStates = {
+      {"2", "start"}, {"32777", "start"}, {"3", "turn-off"}, {"4", "shutdown"},
+      {"6", "save"},  {"32769", "save"},  {"32773", "save"}};
+  const json::object& arguments = object_in(body, "arguments"_opt);
+  const auto state = kRequestedStates.find(plain_in(arguments, "RequestedState"_opt));
+  if (request.operation == "vmMethod" && state != kRequestedStates.end()) return state->second;
+  if (request.operation == "pauseNode") {
+    const std::string type = plain_in(arguments, "DrainType"_opt);
+    return flag_in(body, "drain"_opt) || type == "1" || type == "2" ? "drain" : "";
+  }
+  if (request.operation == "controlVm") {
+    const auto code = control_code_of(plain_in(body, "code"_opt));
+    return code == ControlCode::kCancelMigration ? "cancel" : "";
+  }
+  return request.operation.starts_with("offline") ? "offline"
+         : request.operation == "shutDownGuest"   ? target.path.back()
+                                                  : "";
 }
 
 std::string title_of(const node::HttpRoute& route, const std::vector<std::string>& objects,
@@ -185,10 +203,38 @@ Request describe_request(const json::object& message, const ClusterNames& names)
   collect_words(body, request.words);
   for (const auto& property : object_in(body, "properties"_opt))
     request.words.insert(failsim::folded(property.key()));
-  if (request.operation == "vmMethod" && requests_running_state(body))
-    request.words.insert("start");
+  if (const std::string word = action_word(request, *parsed, body); !word.empty())
+    request.words.insert(word);
+  request.arguments = body_text;
   request.objects = std::move(objects);
   return request;
+}
+
+Request describe_failed_call(const json::object& note, const ClusterNames& names) {
+  Request call;
+  call.operation = text_in(note, "operation");
+  call.caller = text_in(note, "caller");
+  const std::string object = names.canonical(text_in(note, "object"));
+  if (!object.empty()) call.objects = {object};
+  set_read_name(call, call.caller, object);
+  call.title = cut_to_columns(as_one_line(call.caller + (object.empty() ? "" : " ") + object),
+                              kTitleColumns);
+  // A pause is taken for a drain, which is harder to settle.
+  const std::string verb = failsim::folded(call.caller);
+  const bool starts = verb.find("start") != verb.npos || verb.find("resume") != verb.npos;
+  call.words = {"drain", starts && verb.find("restart") == verb.npos ? "start" : "stop"};
+  if (const auto origin = node::parse_request_origin(text_in(note, "origin"_opt)))
+    call.origin = {origin->script, origin->line, origin->cmdlet};
+  read_user_agent(text_in(note, "agent"_opt), call);
+  call.time_ns = call.answered_ns = static_cast<std::int64_t>(number_in(note, "time_ns"));
+  call.status = http_status(Code::kInvalidState);
+  call.refusal = text_in(note, "refusal");
+  call.message = as_one_line(text_in(note, "message"));
+  return call;
+}
+
+std::string caller_of(const Request& request) {
+  return request.origin.cmdlet.empty() ? request.command : request.origin.cmdlet;
 }
 
 void name_read(Request& request) {

@@ -37,13 +37,17 @@ struct Request {
   std::string title;  // An example is "node pause HV02 --drain".
   std::string line;   // This has the method, the target and the beginning of the body.
   std::vector<std::string> objects;
-  std::set<std::string> words;  // These are all texts in the body, case-folded.
+  // These are all texts in the body, and the words that say what it does, such as "drain". They are
+  // case-folded.
+  std::set<std::string> words;
+  std::string arguments;        // This is the body.
   std::string id;               // This is the header Request-Id.
   Origin origin;
   std::string command;  // If the command line sent it, this is a text such as "failsim vm list".
   std::string process;  // This then identifies the command's process, and differs between runs.
   // The program's own HTTP client sent it, whose timeouts follow the clock of the run.
   bool is_direct = false;
+  std::string caller;  // Only a failed call has this name of its cmdlet or command.
 
   std::string node;  // This node received it, or is the object of the power action.
   std::string leader;
@@ -58,6 +62,10 @@ struct Request {
   std::int64_t answered_ns = 0;
   // This is the node's HTTP status, the sweep's if the request was not served, or 0 without either.
   unsigned status = 0;
+  bool is_served = true;  // Otherwise, the sweep has answered in the place of the node.
+  std::string refusal;    // These two are the name and the message of the error.
+  std::string message;
+  std::uint64_t task = 0;
 
   bool is_action() const { return is_change || is_power_action; }
 };
@@ -65,6 +73,13 @@ struct Request {
 // `message` is a node's first message about the request (node/api/interception.h). Clients may
 // call a node node-2, but the result has its own name.
 Request describe_request(const json::object& message, const ClusterNames& names);
+
+// Describes the change that a cmdlet or a command has failed to make, perhaps before it could send
+// a request. `note` is a line of program/missing_commands.h.
+Request describe_failed_call(const json::object& note, const ClusterNames& names);
+
+// Returns the cmdlet or the command that has sent the request, or an empty text.
+std::string caller_of(const Request& request);
 
 // Names a read after the cmdlet or the command that sent it, if it has one. All requests that such
 // a caller needs are then one kind of read.

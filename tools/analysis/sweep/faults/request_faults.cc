@@ -1,6 +1,7 @@
 // Performs the faults that strike a request or the program, and leave the cluster alone.
 #include <boost/json/serialize.hpp>
 
+#include "node/api/interception.h"
 #include "tools/analysis/sweep/faults/active_fault.h"
 
 namespace failsim::cli::sweep {
@@ -10,12 +11,10 @@ ActiveFault::Reply error_reply(unsigned status, const Error& error) {
   return {{{"status", status}, {"body", json::serialize(json::object{{"error", to_json(error)}})}}};
 }
 
-// Windows reports RPC_S_CALL_FAILED if a connection breaks after a call was sent. Unlike a broken
-// connection, this error makes none of failsim's own clients repeat the request.
 ActiveFault::Reply failed_call_reply(const std::string& detail) {
-  constexpr auto kCallFailed = static_cast<Code>(1726);
   constexpr unsigned kBadGateway = 502;
-  return error_reply(kBadGateway, {kCallFailed, "The remote procedure call failed." + detail, ""});
+  return error_reply(kBadGateway,
+                     {node::kAnswerLost, "The remote procedure call failed." + detail, ""});
 }
 
 ActiveFault::Reply refusal_reply() {

@@ -49,14 +49,15 @@ Request arriving_request(const json::object& message, const ClusterDirectory& di
 // `response` is the node's second message, or the sweep's reply to the first.
 void record_response(FaultContext& context, const json::object& response, Request& request) {
   request.status = response.at("status").to_number<unsigned>();
+  request.task = number_in(response, "task"_opt);
   request.answered_ns = context.clock.now().count();
   if (request.is_action())
     request.stopped_after = nodes_without_service(context.client.directory());
   if (const auto body = parse_object(response.at("body").as_string())) {
+    request.refusal = text_in(object_in(*body, "error"_opt), "name");
+    request.message = as_one_line(text_in(object_in(*body, "error"_opt), "message"));
     context.recorder.note(request.answered_ns, "error",
-                          as_one_line(std::to_string(request.status) + ": " +
-                                      text_in(object_in(*body, "error"_opt), "message")),
-                          request.origin);
+                          std::to_string(request.status) + ": " + request.message, request.origin);
   }
 }
 
@@ -138,6 +139,7 @@ void RunFaults::intercept(const Interception& interception) {
     record_response(context, *response, request);
     if (striking != nullptr && !striking->has_hit()) reply = striking->before_responding(request);
   } else {
+    request.is_served = false;
     record_response(context, reply.message, request);
   }
   context.recorder.ended(ticket, request);

@@ -3,73 +3,13 @@
 #include <algorithm>
 #include <iterator>
 
-#include <boost/describe/class.hpp>
-#include <boost/describe/members.hpp>
-#include <boost/json/value_from.hpp>
-#include <boost/json/value_to.hpp>
-#include <boost/mp11/algorithm.hpp>
-
 #include "tools/analysis/sweep/judge/disruptions.h"
-#include "tools/analysis/sweep/judge/user_checks.h"
+#include "tools/analysis/sweep/judge/judgement.h"
 #include "tools/analysis/sweep/program/program.h"
 
-namespace boost::json {
-
-// Enumerations are saved as numbers, because only the same build reads them.
-template <typename Enum>
-requires std::is_same_v<Enum, failsim::node::Verb> ||
-    std::is_same_v<Enum, failsim::cli::sweep::checks::Difference::Source>
-void tag_invoke(value_from_tag, value& saved, Enum number) {
-  saved = static_cast<unsigned>(number);
-}
-
-}  // namespace boost::json
-
 namespace failsim::cli::sweep {
-
-BOOST_DESCRIBE_STRUCT(Origin, (), (script, line, cmdlet))
-BOOST_DESCRIBE_STRUCT(Problem, (), (check, text, request, title, origin))
-BOOST_DESCRIBE_STRUCT(Role, (), (state, owner))
-BOOST_DESCRIBE_STRUCT(Baseline, (),
-                      (is_monitor, displays_errors, warnings, changes, disruptions, most_nodes_away,
-                       milestones, nodes, roles, placed_roles, evacuated_roles, differences,
-                       unstable_differences, counted_kinds, complaints, output, watched))
-
 namespace checks {
-
-BOOST_DESCRIBE_STRUCT(Topic, (), (verbs, type, object, detail))
-BOOST_DESCRIBE_STRUCT(Intent, (), (name, verb, types, words))
-BOOST_DESCRIBE_STRUCT(Milestone, (),
-                      (verb, check, subject, participle, topic, is_before_exit, is_optional,
-                       is_of_request))
-BOOST_DESCRIBE_STRUCT(Difference, (),
-                      (source, kind, name, field, is_of_new_object, before, after, owner, topic,
-                       object_key))
-BOOST_DESCRIBE_STRUCT(OutputPattern, (), (lines, variable_lines))
-
 namespace {
-
-// In Boost 1.81, value_to() does not compile for maps and sets once Boost.Range is included.
-template <typename Target>
-void read_saved(const json::value& saved, Target& target) {
-  namespace describe = boost::describe;
-  if constexpr (describe::has_describe_members<Target>::value) {
-    boost::mp11::mp_for_each<describe::describe_members<Target, describe::mod_public>>(
-        [&](auto member) { read_saved(saved.at(member.name), target.*member.pointer); });
-  } else if constexpr (std::is_arithmetic_v<Target> || std::is_same_v<Target, std::string>) {
-    target = json::value_to<Target>(saved);
-  } else if constexpr (std::is_enum_v<Target>) {
-    target = static_cast<Target>(json::value_to<std::underlying_type_t<Target>>(saved));
-  } else if constexpr (json::is_map_like<Target>::value) {
-    for (const auto& entry : saved.as_object()) read_saved(entry.value(), target[entry.key()]);
-  } else {
-    for (const json::value& value : saved.as_array()) {
-      typename Target::value_type element;
-      read_saved(value, element);
-      target.insert(target.end(), std::move(element));
-    }
-  }
-}
 
 void require_same_changes(const Run& first, const Run& second) {
   const auto names_in = [](const Run& run) {
@@ -96,7 +36,7 @@ void learn_conduct(const RunHistory& history, Baseline& baseline) {
   std::map<std::string, std::size_t> counts;
   for (const Disruption& one : disruptions_in(history)) {
     baseline.disruptions[one.key] = std::max(baseline.disruptions[one.key], ++counts[one.key]);
-    if (one.nature != Disruption::Nature::kIntended) warn(one.problem);
+    if (one.nature == Disruption::Nature::kRisk) warn(one.problem);
   }
   const auto is_paused = [](const EndState& state, const std::string& node) {
     return state.nodes.contains(node) && state.nodes.at(node) == "Paused";
@@ -114,8 +54,12 @@ void learn_conduct(const RunHistory& history, Baseline& baseline) {
 }
 
 void learn_milestones(const RunHistory& first, const RunHistory& second, Baseline& baseline) {
-  const Milestones again = milestones_in(second);
-  for (auto [key, one] : milestones_in(first)) {
+  const Ledger ledger = ledger_of(first);
+  for (const Change& one : ledger) {
+    if (one.end == Change::End::kNotNeeded) baseline.needless.insert(one.request().name);
+  }
+  const Milestones again = milestones_in(second, ledger_of(second));
+  for (auto [key, one] : milestones_in(first, ledger)) {
     if (!again.contains(key) || one.is_optional || again.at(key).is_optional) continue;
     one.is_before_exit = one.is_before_exit && again.at(key).is_before_exit;
     baseline.milestones[key] = one;
@@ -128,7 +72,7 @@ void learn_states(const RunHistory& first, const EndState& again, Baseline& base
     if (again.nodes.contains(node))
       baseline.nodes[node] = again.nodes.at(node) == state ? state : "";
   }
-  const std::map<std::string, RequestedMove> moves = requested_moves(first);
+  const std::map<std::string, RequestedMove> moves = requested_moves(first, ledger_of(first));
   for (const auto& [name, role] : end.roles) {
     if (!again.roles.contains(name)) continue;
     const Role& other = again.roles.at(name);
@@ -198,56 +142,70 @@ void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
 }  // namespace
 }  // namespace checks
 
-void check_baseline(const Run& run) {
+void check_baseline(const Run& run, const std::vector<std::string>& allowed) {
+  const Judgement judgement = judge(run, allowed);
+  const std::optional<Problem>& doubt = judgement.doubt;
+  // A missing command is the likely cause of whatever else is wrong.
+  const auto refuse = [&doubt](Code code, const std::string& message, const std::string& next) {
+    if (!doubt || doubt->check != kMissingCommandCheck) fail(code, message, next);
+    throw Failure{{code, "The result is inconclusive, because " + doubt->text + ". " + message,
+                   "Give it stand-ins with --mocks."},
+                  kExitOfInconclusiveRun};
+  };
+  const ProgramEnd& end = run.program;
   const std::string even = "Even without a fault, ";
-  if (run.program.stopped == StopReason::kTimeLimit) {
-    fail(Code::kTimeout, even + "the " + run.noun + " " + ending_text(run.program) + ".",
-         "If it needs more time, raise --timeout.");
+  if (end.exit.value_or(0) != 0) {
+    const std::string last = last_line_of(end.output);
+    refuse(Code::kInvalidState,
+           even + "the " + run.noun + " exits with " + std::to_string(*end.exit) +
+               (last.empty() ? "." : ": " + last),
+           "");
   }
   // A script may end by restarting its own computer.
-  if (!run.program.exit && run.program.stopped != StopReason::kComputerOff) {
-    fail(Code::kInvalidState, even + "the " + run.noun + " " + ending_text(run.program) + ".",
-         run.program.stopped == StopReason::kPrompt ? "Give the answer with --answer." : "");
-  }
-  if (run.program.exit.value_or(0) != 0) {
-    const std::string last = last_line_of(run.program.output);
-    fail(Code::kInvalidState,
-         even + "the " + run.noun + " exits with " + std::to_string(*run.program.exit) +
-             (last.empty() ? "." : ": " + last),
-         "");
+  if (!end.exit && end.stopped != StopReason::kComputerOff) {
+    refuse(end.stopped == StopReason::kTimeLimit ? Code::kTimeout : Code::kInvalidState,
+           even + "the " + run.noun + " " + ending_text(end) + ".",
+           end.stopped == StopReason::kTimeLimit ? "If it needs more time, raise --timeout."
+           : end.stopped == StopReason::kPrompt  ? "Give the answer with --answer."
+                                                 : "");
   }
   if (run.requests == 0) {
-    fail(Code::kInvalidState, "The " + run.noun + " never sent a request to the cluster.",
-         run.noun == "script"
-             ? "If it only defines a function, sweep a script that calls it."
-             : "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
-               "--winrm.");
+    refuse(
+        Code::kInvalidState, "The " + run.noun + " never sent a request to the cluster.",
+        run.noun == "script"
+            ? "If it only defines a function, sweep a script that calls it."
+            : "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
+              "--winrm.");
   }
   if (run.changes.size() > kMostChanges) {
-    fail(Code::kInvalidState,
-         "The " + run.noun + " asks for more than " + std::to_string(kMostChanges) + " changes.",
-         "Sweep it on a smaller cluster.");
+    refuse(Code::kInvalidState,
+           "The " + run.noun + " asks for more than " + std::to_string(kMostChanges) + " changes.",
+           "Sweep it on a smaller cluster.");
   }
   if (!run.end || !run.in_progress.empty()) {
-    fail(Code::kInvalidState,
-         even + "the cluster does not become idle after the " + run.noun + ": " +
-             (run.end ? run.in_progress : "it has no quorum") + ".",
-         run.end ? "If it needs more time, raise --time-limit." : "");
+    refuse(Code::kInvalidState,
+           even + "the cluster does not become idle after the " + run.noun + ": " +
+               (run.end ? run.in_progress : "it has no quorum") + ".",
+           run.end ? "If it needs more time, raise --time-limit." : "");
   }
-  if (!run.violations.empty())
-    fail(Code::kInvalidState, even + checks::violation_text(run.violations.front()) + ".", "");
-  if (!run.failed_user_checks.empty())
-    fail(Code::kInvalidState, even + run.failed_user_checks.front().text + ".", "");
+  if (judgement.problems.empty() || doubt) return;
+  const Problem& worst = judgement.problems.front();
+  refuse(Code::kInvalidState, even + worst.text + ".",
+         "If that is intended, add --allow " + shell_word(allowance_for(worst)) + ".");
 }
 
-Baseline baseline_of(const Run& first, const Run& second) {
+Baseline baseline_of(const Run& first, const Run& second, const std::vector<std::string>& allowed) {
   checks::require_same_changes(first, second);
   const checks::RunHistory one(first);
   const checks::RunHistory other(second);
   Baseline baseline;
   for (const checks::Sent& sent : one.sent) baseline.changes.push_back(sent.intent);
   baseline.is_monitor = baseline.changes.empty();
-  baseline.displays_errors = !first.program.errors.empty();
+  for (const Run* run : {&second, &first}) {
+    const Judgement judgement = judge(*run, allowed);
+    if (judgement.doubt) baseline.doubts = {*judgement.doubt};
+    baseline.allowed = judgement.allowed;
+  }
   if (baseline.is_monitor) {
     baseline.output = checks::output_pattern(first.program.output, second.program.output);
     baseline.watched = monitor_scope_of(first).watched;
@@ -259,21 +217,11 @@ Baseline baseline_of(const Run& first, const Run& second) {
   checks::learn_differences(first, second, baseline);
   checks::forget_lasting_requests(baseline);
   checks::warn_of_leftovers(one, baseline);
-  return baseline;
-}
-
-json::object baseline_to_json(const Baseline& baseline) {
-  return json::value_from(baseline).as_object();
-}
-
-Baseline baseline_from_json(const json::value& saved) {
-  Baseline baseline;
-  try {
-    checks::read_saved(saved, baseline);
-  } catch (const std::exception&) {
-    fail(Code::kInvalidData, "The saved baseline is damaged, or another release wrote it.",
-         "Leave out --baseline.");
-  }
+  // The risk of a request whose harm is accepted is accepted, too.
+  std::erase_if(baseline.warnings, [&baseline](const Problem& risk) {
+    return std::ranges::count(baseline.allowed, risk.request, &Problem::request) != 0;
+  });
+  allow(allowed, baseline.warnings, baseline.allowed);
   return baseline;
 }
 

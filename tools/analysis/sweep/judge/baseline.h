@@ -16,13 +16,16 @@ namespace failsim::cli::sweep {
 
 struct Baseline {
   bool is_monitor = false;        // The program only reads.
-  bool displays_errors = false;   // The script leaves errors unhandled even without a fault.
-  std::vector<Problem> warnings;  // The program does this harm even without a fault.
+  bool uses_exit_codes = false;   // The monitor exits with an error under some fault.
+  std::vector<Problem> doubts;    // Because of these, a run can only be shown to do harm.
+  std::vector<Problem> warnings;  // Even without a fault, these may be mistakes.
+  std::vector<Problem> allowed;
 
   std::vector<checks::Intent> changes;
   std::map<std::string, std::size_t> disruptions;  // This counts them by their keys.
   std::size_t most_nodes_away = 0;
   checks::Milestones milestones;
+  std::set<std::string> needless;  // The requests with these names change nothing.
 
   // These describe the end. An empty state or owner is not compared.
   std::map<std::string, std::string> nodes;
@@ -38,14 +41,11 @@ struct Baseline {
   ClusterParts watched = 0;          // A monitor must show the faults of these parts.
 };
 
-// Throws a Failure unless this run without faults can serve as a baseline.
-void check_baseline(const Run& run);
+// Throws a Failure unless this run without faults can serve as a baseline. `allowed` has the names
+// of --allow.
+void check_baseline(const Run& run, const std::vector<std::string>& allowed);
 // Takes two runs without faults. Whatever differs between them is never compared. Throws a Failure
 // if they asked for different changes.
-Baseline baseline_of(const Run& first, const Run& second);
-
-json::object baseline_to_json(const Baseline& baseline);
-// Throws a Failure if the JSON is damaged.
-Baseline baseline_from_json(const json::value& saved);
+Baseline baseline_of(const Run& first, const Run& second, const std::vector<std::string>& allowed);
 
 }  // namespace failsim::cli::sweep

@@ -236,7 +236,7 @@ class DisruptionSearch {
         if (is(event, "volume-repairing")) repairs.emplace(field(event, "of"), event.object());
         if (is(event, "volume-repaired")) repairs.erase({field(event, "of"), event.object()});
       }
-      check_empty(step, time, placement.vms_on(step.node));
+      check_empty(step, time, placement.roles_on(step.node));
       const auto repair = std::ranges::find_if(
           repairs, [&node = step.node](const auto& one) { return one.first != node; });
       if (step.suspect == nullptr || repair == repairs.end()) continue;
@@ -248,7 +248,13 @@ class DisruptionSearch {
     }
   }
 
-  void check_empty(const OwnStop& step, std::int64_t time, const std::vector<std::string>& vms) {
+  // A VM that the program has created is its own business.
+  void check_empty(const OwnStop& step, std::int64_t time, const std::vector<std::string>& roles) {
+    std::vector<std::string> vms;
+    for (const std::string& role : roles) {
+      if (role.starts_with("vm/") && history_.run.start.roles.contains(role))
+        vms.push_back(bare_name(role));
+    }
     if (vms.empty()) return;
     const std::string verb = step.suspect == nullptr ? "patched" : "stopped";
     add(step.sent, time,

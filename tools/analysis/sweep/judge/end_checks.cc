@@ -5,14 +5,9 @@
 
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
-#include "tools/analysis/sweep/judge/judgement.h"
 
 namespace failsim::cli::sweep::checks {
 namespace {
-
-bool is_serving(const std::string& state) {
-  return state == "Running" || state == "Online";
-}
 
 std::string changed_text(const Difference& one, const std::string& found,
                          const std::string& wanted) {
@@ -26,7 +21,8 @@ bool is_alike(const Difference& one, const Difference& other) {
 
 class EndCheck {
  public:
-  EndCheck(const Baseline& baseline, const RunHistory& history, bool is_repeated)
+  EndCheck(const Baseline& baseline, const RunHistory& history, const Ledger& ledger,
+           bool is_repeated)
       : baseline_(baseline),
         history_(history),
         run_(history.run),
@@ -34,8 +30,8 @@ class EndCheck {
         is_repeated_(is_repeated),
         is_healed_(is_repeated && !run_.other_copy),
         found_(differences_between(run_.start, end_)),
-        milestones_(milestones_in(history)),
-        moves_(requested_moves(history)) {}
+        milestones_(milestones_in(history, ledger)),
+        moves_(requested_moves(history, ledger)) {}
 
   Shortfall run() {
     for (const auto& [node, state] : baseline_.nodes) check_node(node, state);
@@ -128,13 +124,12 @@ class EndCheck {
            requests_in_baseline(stop_of_node(topic.object)) != 0;
   }
 
-  // The program may skip a node that is lost, but it may not ignore an error.
+  // The program may skip what a fault has struck. The ledger judges an attempt.
   bool may_skip(const Topic& topic) const {
     if (was_lost_before_start(topic.object) || is_restarted_by_healing(topic)) return true;
     const Sent* sent = history_.last_sent(topic);
-    if (sent == nullptr && is_lost(topic.object)) return true;
-    if (sent != nullptr && history_.lost_nodes.contains(topic.object)) return !sent->was_refused();
-    return sent == nullptr && history_.struck_roles.contains(topic.object);
+    if (sent != nullptr) return history_.lost_nodes.contains(topic.object) && !sent->was_refused();
+    return is_lost(topic.object) || history_.struck_roles.contains(topic.object);
   }
 
   // Returns true if the baseline does nothing but clean up from the struck request until it
@@ -191,7 +186,12 @@ class EndCheck {
                              !run_.faults.front().has_struck_retry &&
                              (history_.has_fault(FaultEffect::kFailsRequest) ||
                               history_.has_fault(FaultEffect::kHidesAnswer));
-    undone(topic, could_retry ? kNotRetried : std::move(check), std::move(text));
+    undone(topic, std::move(check), std::move(text));
+    if (!could_retry) return;
+    Problem& problem = result_.harm.emplace_back(std::move(result_.undone.back()));
+    result_.undone.pop_back();
+    problem.check = "not retried";
+    problem.text += ", because the " + run_.noun + " gave up after one failed request";
   }
 
   void left_changed(const Topic& topic, std::string check, std::string text) {
@@ -204,13 +204,6 @@ class EndCheck {
                                  [&topic](const Intent& one) { return one.is_about(topic); });
   }
 
-  bool waits_for_return(const std::string& node) const {
-    return std::ranges::any_of(baseline_.milestones, [&node](const auto& entry) {
-      const Milestone& one = entry.second;
-      return one.verb == Verb::kStart && one.topic.object == node && one.is_before_exit;
-    });
-  }
-
   void check_node(const std::string& node, const std::string& wanted) {
     if (!end_.nodes.contains(node)) {
       if (run_.start.nodes.contains(node))
@@ -221,7 +214,6 @@ class EndCheck {
     if (wanted.empty() || wanted == state) return;
     if (was_lost_before_start(node) && (state != "Down" || has_died(node))) return;
     if (has_died(node) && (wanted == "Down" || state == "Down")) return;
-    if (state == "Down" && is_held_down(node) && !waits_for_return(node)) return;
     const Topic stop = stop_of_node(node);
     if (state == "Down" && requests_in_baseline(stop) == 0 &&
         history_.last_accepted(stop) != nullptr)
@@ -238,7 +230,7 @@ class EndCheck {
     const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
     if (wanted.state.empty() || role.state == wanted.state) {
       if (!is_struck) check_owner(name, first.owner, wanted.owner, role.owner);
-      return check_failed_move(name, first.owner, wanted.owner);
+      return;
     }
     const Sent* last = history_.last_sent(power);
     const bool has_asked = last != nullptr && !last->was_refused() &&
@@ -279,30 +271,6 @@ class EndCheck {
                                                !history_.lost_nodes.contains(wanted);
     if (is_wrong && !has_chosen)
       undone(move, "owner", role_text(name) + " is on " + owner + " instead of " + wanted);
-  }
-
-  bool has_ignored_error() const {
-    return std::ranges::any_of(run_.program.errors, [this](const auto& error) {
-      return !baseline_.complaints.contains(without_times(error));
-    });
-  }
-
-  // A failover may have done what the program wanted, such as emptying a node. Only a program that
-  // has handled the error can have decided that. What the cluster does after the exit is not the
-  // program's work.
-  void check_failed_move(const std::string& name, std::string owner, const std::string& wanted) {
-    const Topic move = move_of(name);
-    const Sent* last = history_.last_sent(move);
-    if (wanted.empty() || last == nullptr || moves_.contains(name) || reported_.contains(move))
-      return;
-    for (const incident::Record* event : history_.events) {
-      if (history_.time_of(*event) > run_.ended_ns) break;
-      if (event->object() == name && !owner_in(*event).empty()) owner = owner_in(*event);
-    }
-    if (owner.empty() || owner == wanted || last->intent.names(owner)) return;
-    const std::string text = "the move of " + role_text(name) + " failed and left it on " + owner;
-    if (has_ignored_error() || run_.program.exit != 0) return undone(move, "owner", text);
-    result_.cautions.push_back(problem_at(last, kFailedChange, text));
   }
 
   bool is_compared(const std::string& key, const Difference& one) const {
@@ -460,25 +428,12 @@ class EndCheck {
     return balance->second >= 0;
   }
 
-  // The loss of a node excuses the program, but work that it has tried in vain is still not done. A
-  // cmdlet can fail before it sends its request, and then leaves only an error.
-  void doubt(const Milestone& wanted) {
-    const Topic& topic = wanted.topic;
-    const Sent* attempt = history_.last_sent(topic);
-    const bool has_failed = attempt != nullptr && topic.type == "node" &&
-                            (attempt->was_refused() || has_died(topic.object));
-    if ((has_failed || has_ignored_error()) && run_.program.exit == 0 &&
-        !reported_.contains(topic) && !is_restarted_by_healing(topic))
-      result_.cautions.push_back(problem_at(attempt, kFailedChange, wanted.text("not")));
-  }
-
   void check_milestone(const Milestone& wanted) {
     const Topic& topic = wanted.topic;
     if (has_reached(wanted)) return;
     const bool is_of_role =
         topic.type != "node" && (wanted.verb == Verb::kMove || wanted.verb == Verb::kStop);
-    if (may_skip(topic) || (is_of_role && history_.struck_roles.contains(topic.object)))
-      return doubt(wanted);
+    if (may_skip(topic) || (is_of_role && history_.struck_roles.contains(topic.object))) return;
     if (milestones_.contains(wanted.text()))
       return undone(topic, wanted.check, wanted.text("not yet"));
     // The states of the nodes and the owners of the roles decide these.
@@ -505,8 +460,9 @@ class EndCheck {
 
 }  // namespace
 
-Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, bool is_repeated) {
-  return EndCheck(baseline, history, is_repeated).run();
+Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, const Ledger& ledger,
+                       bool is_repeated) {
+  return EndCheck(baseline, history, ledger, is_repeated).run();
 }
 
 }  // namespace failsim::cli::sweep::checks

@@ -10,11 +10,11 @@ namespace failsim::cli::sweep::checks {
 struct Shortfall {
   std::vector<Problem> harm;
   std::vector<Problem> undone;         // An error exit excuses these.
-  std::vector<Problem> cautions;       // These never fail a run.
   bool is_alarm_only_printed = false;  // See Judgement.
 };
 
 // The run must have an end state. With `is_repeated`, the program has run twice in it.
-Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, bool is_repeated);
+Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, const Ledger& ledger,
+                       bool is_repeated);
 
 }  // namespace failsim::cli::sweep::checks

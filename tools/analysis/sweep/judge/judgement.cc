@@ -6,10 +6,8 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "node/incident/phrases.h"
-#include "tools/analysis/sweep/judge/deadlines.h"
 #include "tools/analysis/sweep/judge/disruptions.h"
 #include "tools/analysis/sweep/judge/end_checks.h"
-#include "tools/analysis/sweep/judge/foreign_absence.h"
 #include "tools/analysis/sweep/judge/monitor_checks.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
 #include "tools/analysis/sweep/program/program.h"
@@ -72,20 +70,35 @@ void check_quorum_at_end(const RunHistory& history, std::vector<Problem>& harm) 
   }
 }
 
-// Without a baseline, nobody knows whether the program needed such a change.
-void check_refusals(const RunHistory& history, Shortfall& found) {
-  std::map<std::string, const Sent*> last_attempts;
-  for (const Sent& sent : history.sent) {
-    // The second write of a setting may have another value. Any other change is needed only once.
-    const Sent*& last = last_attempts[unnumbered_name(*sent.request)];
-    if (last == nullptr || last->was_refused() || sent.intent.verb == Verb::kSet) last = &sent;
+// A program that never takes a node out of service may well exist to resume nodes.
+void check_foreign_resume(const Baseline& baseline, const RunHistory& history,
+                          std::vector<Problem>& harm) {
+  for (const PerformedFault& fault : history.run.faults) {
+    if (fault.effect != FaultEffect::kPausesNode || baseline.most_nodes_away == 0) continue;
+    const std::string& node = fault.nodes.front();
+    const Sent* last = history.last_accepted({verbs({Verb::kPause, Verb::kResume}), "node", node},
+                                             fault.until_ns == 0 ? kNever : fault.until_ns - 1);
+    if (last != nullptr && last->intent.verb == Verb::kResume)
+      harm.push_back(
+          problem_at(last, "resumed", node + " was resumed, although somebody else had paused it"));
   }
-  for (const auto& [name, sent] : last_attempts) {
-    if (!sent->was_refused()) continue;
-    found.cautions.push_back(
-        problem_at(sent, kFailedChange,
-                   "\"" + sent->request->title + "\" failed, so some work may be undone"));
+}
+
+// A fault that never ended would turn reasonable programs into hangs, so the sweep uses long ones.
+std::vector<Problem> missing_deadlines(const Run& run) {
+  for (const PerformedFault& fault : run.faults) {
+    for (const LongWait& wait : run.long_waits) {
+      const std::chrono::nanoseconds waited(fault.expired_ns - wait.from_ns);
+      if (waited < kLongWait || wait.until_ns < fault.expired_ns) continue;
+      const std::string activity = wait.is_for_response   ? "waiting for the answer to "
+                                   : wait.request.is_read ? "polling "
+                                                          : "retrying ";
+      return {problem_at(&wait.request, "no deadline",
+                         "after " + incident::span_text(waited.count()) + ", the " + run.noun +
+                             " was still " + activity + wait.request.title)};
+    }
   }
+  return {};
 }
 
 std::string complaint_clause(const Baseline& baseline, const Run& run) {
@@ -119,66 +132,139 @@ const ProgramEnd& deciding_end(const Run& run, bool is_complete) {
   return is_other_worse != takes_better ? *run.other_copy : run.program;
 }
 
-Judgement conclude(const RunHistory& history, Shortfall found, const std::string& complaint) {
-  const ProgramEnd& end = deciding_end(history.run, found.undone.empty());
-  Judgement result{outcome_of(end), std::move(found.harm)};
-  if (end.stopped == StopReason::kComputerOff && found.undone.empty() && history.lost_nodes.empty())
-    result.outcome = Outcome::kDone;
-  check_quorum_at_end(history, result.problems);
-  append_all(result.problems, own_violations(history));
-  const std::vector<Problem> failed = own_failed_checks(history);
-  const bool claims_success = result.outcome == Outcome::kDone;
-  if (!claims_success)
-    append_all(history.has_fault(FaultEffect::kInterrupts) ? found.undone : result.problems,
-               failed);
-  const bool has_harm = !result.problems.empty();
-  if (claims_success) {
-    for (Problem& problem : found.undone)
-      problem.text += ", and the " + history.run.noun + " exited with 0";
-    if (!found.undone.empty()) found.undone.front().text += complaint;
-    append_all(result.problems, found.undone);
-    append_all(result.problems, failed);
-    if (!result.problems.empty()) result.outcome = Outcome::kFalseSuccess;
-  } else {
-    result.unfinished = std::move(found.undone);
-  }
-  for (Problem excused : history.run.failed_user_checks) {
-    if (std::ranges::count(failed, excused.check, &Problem::check) != 0) continue;
-    excused.text += ", which the fault may explain";
-    result.unfinished.push_back(std::move(excused));
-  }
-  append_all(result.unfinished, found.cautions);
-  result.is_alarm_only_printed = found.is_alarm_only_printed;
-  if (const auto wait = missing_deadline(history.run)) result.unfinished.push_back(*wait);
-  if (result.outcome == Outcome::kHang) {
-    Problem& hang = result.problems.emplace_back(problem_at(
-        history.last_sent({}), "timeout", "the " + history.run.noun + " " + ending_text(end)));
-    for (const Entry& entry : history.run.timeline) {
-      if (entry.origin.line != 0 && entry.kind != "fault") hang.origin = entry.origin;
-    }
-  }
-  if (has_harm) result.outcome = Outcome::kHarm;
-  return result;
-}
-
-Judgement judge_runs(const Baseline& baseline, const Run& run, std::size_t runs) {
-  const RunHistory history(run);
-  Shortfall found = run.end ? shortfall_of(baseline, history, runs > 1) : Shortfall();
+Shortfall compare_with(const Baseline& baseline, const RunHistory& history, const Ledger& ledger,
+                       std::size_t runs) {
+  Shortfall found =
+      history.run.end ? shortfall_of(baseline, history, ledger, runs > 1) : Shortfall();
   // That a VM was stopped says less than what became of it.
   std::vector<Problem> harm = new_disruptions(baseline, history, runs);
   harm.insert(std::ranges::find(harm, "stopped", &Problem::check), found.harm.begin(),
               found.harm.end());
   found.harm = std::move(harm);
   check_overlap(baseline, history, found.harm);
-  check_foreign_absence(baseline, history, found);
+  check_foreign_resume(baseline, history, found.harm);
   if (baseline.is_monitor) {
     found.undone.clear();
     check_monitor(baseline, history, found);
   }
-  Judgement result = conclude(history, std::move(found), complaint_clause(baseline, run));
-  if (!run.end && result.outcome != Outcome::kHarm)
-    fail(Code::kInvalidState, "The cluster did not regain quorum after the fault.", "");
-  if (baseline.is_monitor && run.program.exit && result.outcome == Outcome::kGaveUp)
+  return found;
+}
+
+// Without a baseline, the start stands in for its end. What differs from it may have been intended.
+Shortfall compare_with_start(const RunHistory& history, const Ledger& ledger) {
+  const Run& run = history.run;
+  Shortfall found;
+  for (const Disruption& one : disruptions_in(history)) {
+    if (one.nature == Disruption::Nature::kDamage) found.harm.push_back(one.problem);
+  }
+  if (!run.end || run.program.exit == 0 || run.program.stopped == StopReason::kComputerOff)
+    return found;
+  Baseline start;
+  start.nodes = run.start.nodes;
+  start.differences = differences_between(run.start, *run.end);
+  for (const auto& [name, role] : run.start.roles) start.roles[name].state = role.state;
+  Shortfall left = shortfall_of(start, history, ledger, false);
+  found.undone = std::move(left.harm);
+  append_all(found.undone, left.undone);
+  return found;
+}
+
+// Returns what failsim could not answer or observe. The program may have done anything instead.
+std::vector<Problem> doubts_about(const Run& run, const Baseline* baseline, const Ledger& ledger) {
+  std::vector<Problem> doubts;
+  for (const std::string& call : run.program.missing_commands) {
+    doubts.push_back(
+        {kMissingCommandCheck, "the " + run.noun + " used what failsim lacks: " + call, call});
+  }
+  if (baseline != nullptr) {
+    append_all(doubts, baseline->doubts);
+  } else if (ledger.empty() && run.program.exit == 0 && !run.program.errors.empty()) {
+    doubts.push_back(
+        {"failed calls", "the script requested no change, and went on after an error: " +
+                             last_line_of(run.program.errors.front())});
+  }
+  if (!run.missed_fault.empty()) doubts.push_back({"missed", run.missed_fault});
+  if (!run.in_progress.empty() && outcome_of(run.program) != Outcome::kHang)
+    doubts.push_back({"unfinished", "the cluster did not become idle: " + run.in_progress});
+  return doubts;
+}
+
+// Of two runs, the second answers for its own requests. Of two copies, one may fail.
+void check_ledger(const Ledger& ledger, const Run& run, std::int64_t since, Shortfall& found,
+                  Judgement& result) {
+  for (const Change& one : ledger) {
+    result.made_changes += one.end == Change::End::kMade ? 1 : 0;
+    result.needless_changes += one.end == Change::End::kNotNeeded ? 1 : 0;
+    if (one.end != Change::End::kOpen || one.request().time_ns < since ||
+        (run.other_copy && (run.other_copy->exit != 0 || run.program.exit != 0)))
+      continue;
+    std::string text = "\"" + one.request().title + "\" " + one.failure;
+    if (text.ends_with('.')) text.pop_back();
+    if (std::ranges::count(found.undone, text, &Problem::text) == 0)
+      found.undone.push_back(problem_at(one.sent, "failed change", text));
+  }
+}
+
+Problem hang_of(const RunHistory& history, const ProgramEnd& end) {
+  Problem hang = problem_at(history.last_sent({}), "timeout",
+                            "the " + history.run.noun + " " + ending_text(end));
+  for (const Entry& entry : history.run.timeline) {
+    if (entry.origin.line != 0 && entry.kind != "fault") hang.origin = entry.origin;
+  }
+  return hang;
+}
+
+// The program has run `runs` times, and its last run began at `since`.
+Judgement judge_history(const Run& run, const std::vector<std::string>& names,
+                        const Baseline* baseline, std::size_t runs, std::int64_t since) {
+  const RunHistory history(run);
+  static const Baseline kNone;
+  const Baseline& usual = baseline != nullptr ? *baseline : kNone;
+  const Ledger ledger = ledger_of(history, usual.needless, runs > 1);
+  Shortfall found = baseline != nullptr ? compare_with(usual, history, ledger, runs)
+                                        : compare_with_start(history, ledger);
+  Judgement result{.is_alarm_only_printed = found.is_alarm_only_printed};
+  check_ledger(ledger, run, since, found, result);
+  check_quorum_at_end(history, found.harm);
+  append_all(found.harm, own_violations(history));
+  std::vector<Problem> failed = own_failed_checks(history);
+  std::vector<Problem> waits = missing_deadlines(run);
+  std::vector<Problem> doubts = doubts_about(run, baseline, ledger);
+  for (Problem excused : run.failed_user_checks) {
+    if (std::ranges::count(failed, excused.check, &Problem::check) != 0) continue;
+    excused.text += ", which the fault may explain";
+    result.unfinished.push_back(std::move(excused));
+  }
+  for (auto* problems : {&found.harm, &found.undone, &failed, &waits, &doubts})
+    allow(names, *problems, result.allowed);
+
+  const ProgramEnd& end = deciding_end(run, found.undone.empty());
+  result.outcome = outcome_of(end);
+  if (end.stopped == StopReason::kComputerOff && found.undone.empty() && history.lost_nodes.empty())
+    result.outcome = Outcome::kDone;
+  if (result.outcome != Outcome::kDone) {
+    append_all(history.has_fault(FaultEffect::kInterrupts) ? found.undone : found.harm, failed);
+    result.unfinished.insert(result.unfinished.begin(), found.undone.begin(), found.undone.end());
+    if (result.outcome == Outcome::kHang) result.problems = {hang_of(history, end)};
+  } else if (!found.undone.empty() || !failed.empty()) {
+    for (Problem& problem : found.undone)
+      problem.text += ", and the " + run.noun + " exited with 0";
+    if (!found.undone.empty()) found.undone.front().text += complaint_clause(usual, run);
+    result.outcome = Outcome::kFalseSuccess;
+    result.problems = std::move(found.undone);
+    append_all(result.problems, failed);
+  }
+  if (result.problems.empty() && !waits.empty()) result.outcome = Outcome::kHang;
+  append_all(result.problems, waits);
+  result.problems.insert(result.problems.begin(), found.harm.begin(), found.harm.end());
+  if (!found.harm.empty()) {
+    result.outcome = Outcome::kHarm;  // Harm is certain, even if the run is otherwise in doubt.
+  } else if (!doubts.empty()) {
+    result.doubt = doubts.front();
+  } else if (!run.end && baseline != nullptr) {
+    result.doubt = {"error", "the cluster did not regain quorum after the fault"};
+  }
+  if (usual.is_monitor && end.exit && result.outcome == Outcome::kGaveUp)
     result.outcome = Outcome::kDone;
   return result;
 }
@@ -194,7 +280,8 @@ Run joined_runs(const Run& first, const Run& second) {
   for (PerformedFault& fault : both.faults) {
     if (fault.until_ns == 0) fault.until_ns = second.began_ns;
   }
-  for (const auto requests : {&Run::changes, &Run::reads, &Run::power_actions}) {
+  for (const auto requests :
+       {&Run::changes, &Run::reads, &Run::power_actions, &Run::failed_calls}) {
     both.*requests = first.*requests;
     append_all(both.*requests, second.*requests);
   }
@@ -210,28 +297,25 @@ const char* verdict_of(Outcome outcome, bool has_own_timeout) {
   return outcome == Outcome::kFalseSuccess || outcome == Outcome::kHarm ? "fail" : "pass";
 }
 
-Judgement judge(const Baseline& baseline, const Run& run) {
-  return checks::judge_runs(baseline, run, run.other_copy ? 2 : 1);
-}
-
 bool needs_rerun(const Judgement& judgement) {
   return judgement.outcome == Outcome::kGaveUp || judgement.outcome == Outcome::kAskedOperator;
 }
 
 // After an interruption, the program may refuse to go on. With --rerun, it has to succeed.
-Judgement judge(const Baseline& baseline, const Run& run, const Run& again) {
+Judgement judge(const Run& run, const std::vector<std::string>& allowed, const Baseline* baseline,
+                const Run* again) {
+  Judgement result = checks::judge_history(run, allowed, baseline, run.other_copy ? 2 : 1, 0);
   // A monitor has no work to finish.
-  if (Judgement first = judge(baseline, run);
-      first.outcome == Outcome::kHarm || baseline.is_monitor)
-    return first;
-  Judgement result = checks::judge_runs(baseline, checks::joined_runs(run, again), 2);
+  if (again == nullptr || result.outcome == Outcome::kHarm || baseline->is_monitor) return result;
+  result = checks::judge_history(checks::joined_runs(run, *again), allowed, baseline, 2,
+                                 again->began_ns);
   const bool was_interrupted = std::ranges::count(run.faults, PerformedFault::Effect::kInterrupts,
                                                   &PerformedFault::effect) != 0;
-  if (!was_interrupted && needs_rerun(result)) {
+  if (!was_interrupted && needs_rerun(result) && !result.doubt) {
     result.outcome = Outcome::kHarm;
-    result.problems = {checks::problem_at(again.changes.empty() ? nullptr : &again.changes.back(),
-                                          "exit",
-                                          "the " + again.noun + " " + ending_text(again.program))};
+    result.problems = {
+        checks::problem_at(again->changes.empty() ? nullptr : &again->changes.back(), "exit",
+                           "the " + again->noun + " " + ending_text(again->program))};
   }
   for (Problem& problem : result.problems) {
     problem.check.insert(0, "rerun ");
@@ -240,25 +324,25 @@ Judgement judge(const Baseline& baseline, const Run& run, const Run& again) {
   return result;
 }
 
-Judgement judge_alone(const Run& run) {
-  const checks::RunHistory history(run);
-  checks::Shortfall found;
-  for (const checks::Disruption& one : disruptions_in(history)) {
-    if (one.nature == checks::Disruption::Nature::kDamage) found.harm.push_back(one.problem);
-  }
-  checks::check_foreign_absence({}, history, found);
-  if (run.program.exit == 0) checks::check_refusals(history, found);
-  Judgement result = checks::conclude(history, std::move(found), "");
-  if (!run.end || result.outcome == Outcome::kDone) return result;
-  // The start stands in for the end of a baseline. What differs from it may have been intended.
-  Baseline start;
-  start.nodes = run.start.nodes;
-  start.differences = checks::differences_between(run.start, *run.end);
-  for (const auto& [name, role] : run.start.roles) start.roles[name].state = role.state;
-  const checks::Shortfall left = shortfall_of(start, history, false);
-  for (const auto* work : {&left.undone, &left.harm})
-    result.unfinished.insert(result.unfinished.begin(), work->begin(), work->end());
-  return result;
+std::string allowance_for(const Problem& problem) {
+  if (problem.check == kMissingCommandCheck) return problem.request;
+  const std::string check = problem.check.substr(problem.check.starts_with("rerun ") ? 6 : 0);
+  return problem.request.empty()
+             ? check
+             : check + ":" + problem.request.substr(0, problem.request.find('@'));
+}
+
+void allow(const std::vector<std::string>& names, std::vector<Problem>& problems,
+           std::vector<Problem>& allowed) {
+  std::erase_if(problems, [&](const Problem& problem) {
+    const std::string whole = allowance_for(problem);
+    const char separator = problem.check == kMissingCommandCheck ? ' ' : ':';
+    const bool is_named = std::ranges::any_of(names, [&](const std::string& name) {
+      return name == problem.check || name == whole || whole.ends_with(separator + name);
+    });
+    if (is_named) allowed.push_back(problem);
+    return is_named;
+  });
 }
 
 }  // namespace failsim::cli::sweep

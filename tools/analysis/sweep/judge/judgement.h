@@ -1,40 +1,19 @@
-// Judges runs by their whole history. Everything here is a pure function of what was observed.
-// docs/reference/sweep.md states the checks for users.
+// Judges a run by its ledger, its outages and its end state. Everything here is a pure function of
+// what was observed. docs/reference/sweep.md states the checks for users.
 #pragma once
 
 #include <array>
-#include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
 #include "tools/analysis/sweep/judge/baseline.h"
-#include "tools/analysis/sweep/judge/deadlines.h"
 #include "tools/analysis/sweep/run.h"
 
 namespace failsim::cli::sweep {
 
-// This check marks an unfinished clean-up that one failed request has defeated.
-inline constexpr const char* kNotRetried = "not retried";
-inline constexpr const char* kSecondNode = "second node";
-inline constexpr const char* kNotWatched = "not watched";
-inline constexpr const char* kStillHealthy = "still healthy";
-inline constexpr const char* kDisplayedErrors = "errors";
-inline constexpr const char* kFailedChange = "failed change";
-
-// A correct program may fail these checks, so they are listed in `unfinished` and only warned of.
-struct Caution {
-  std::string_view check;
-  std::string_view clause;  // It follows "passed, but".
-  bool is_split =
-      false;  // Each line of the script, or else each kind of fault, has its own warning.
-};
-inline constexpr std::array kCautions = {
-    Caution{kNotRetried, "one failed request defeated a clean-up"},
-    Caution{kNoDeadline, "a wait may have no deadline", true},
-    Caution{kSecondNode, "a second node was taken out of service"},
-    Caution{kFailedChange, "a change failed and was not made up for"},
-    Caution{kNotWatched, "the monitor missed a fault that it may not be meant to show", true},
-    Caution{kStillHealthy, "the monitor exited with 0 although it could not read the cluster"}};
+inline constexpr int kExitOfInconclusiveRun = 3;
+inline constexpr const char* kMissingCommandCheck = "missing command";
 
 enum class Outcome : std::uint8_t { kDone, kGaveUp, kAskedOperator, kFalseSuccess, kHarm, kHang };
 inline constexpr std::array<std::string_view, 6> kOutcomeNames = {
@@ -48,8 +27,13 @@ struct Judgement {
   Outcome outcome = Outcome::kDone;
   // It is empty if the run passes. The most serious problem comes first.
   std::vector<Problem> problems = {};
+  // If this is set, the run is inconclusive for this reason, and has no outcome.
+  std::optional<Problem> doubt = {};
   // This is left for the operator to do, and does not count against the program.
   std::vector<Problem> unfinished = {};
+  std::vector<Problem> allowed = {};  // The user has accepted these.
+  std::size_t made_changes = 0;
+  std::size_t needless_changes = 0;
   // A monitor printed a fault that it has to show, and exited with 0. That is wrong only if it uses
   // exit codes, which other runs reveal.
   bool is_alarm_only_printed = false;
@@ -58,13 +42,17 @@ struct Judgement {
 // Returns "pass", "fail" or "inconclusive". A hang fails only under the user's own --timeout.
 const char* verdict_of(Outcome outcome, bool has_own_timeout);
 
-// Judges a run with faults. That includes two copies at once, and the run of a monitor.
-Judgement judge(const Baseline& baseline, const Run& run);
+// `allowed` has the names of --allow. Without a baseline, the run is judged alone. `again` is the
+// run without faults that has followed it, for --rerun and --interrupt.
+Judgement judge(const Run& run, const std::vector<std::string>& allowed,
+                const Baseline* baseline = nullptr, const Run* again = nullptr);
 // Returns true if --rerun has to run the program again after a run that passed.
 bool needs_rerun(const Judgement& judgement);
-// Judges `run` together with the run without faults that followed it, for --rerun and --interrupt.
-Judgement judge(const Baseline& baseline, const Run& run, const Run& again);
-// Judges a run that has no baseline. Every injected fault in its evidence counts as not its own.
-Judgement judge_alone(const Run& run);
+
+// Returns the most specific name under which --allow accepts the problem.
+std::string allowance_for(const Problem& problem);
+// Moves the problems that one of the names accepts to the end of `allowed`.
+void allow(const std::vector<std::string>& names, std::vector<Problem>& problems,
+           std::vector<Problem>& allowed);
 
 }  // namespace failsim::cli::sweep

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "tools/analysis/sweep/judge/run_history.h"
+#include "tools/analysis/sweep/judge/ledger.h"
 
 namespace failsim::cli::sweep::checks {
 
@@ -15,9 +15,9 @@ struct Milestone {
   std::string subject;  // An example is "VM web".
   std::string participle;
   Topic topic;
-  bool is_before_exit = true;
-  bool is_optional = false;    // Other runs may lack it, like the drain of an empty node.
   bool is_of_request = false;  // It is nothing but an accepted request.
+  bool is_before_exit = true;
+  bool is_optional = false;  // Other runs may lack it, like a request that changes nothing.
 
   std::string text(const std::string& negation = "never") const {
     return subject + " was " + negation + " " + participle;
@@ -26,15 +26,16 @@ struct Milestone {
 // The key is the text.
 using Milestones = std::map<std::string, Milestone>;
 
-Milestones milestones_in(const RunHistory& history);
+Milestones milestones_in(const RunHistory& history, const Ledger& ledger);
 
 // The last move of a role that the program has asked for.
 struct RequestedMove {
   const Sent* sent;
-  std::string owner;
   std::int64_t time_ns;
+  std::string owner = {};
   bool is_last = true;  // The cluster has not moved the role since, as it does in a drain.
 };
-std::map<std::string, RequestedMove> requested_moves(const RunHistory& history);
+std::map<std::string, RequestedMove> requested_moves(const RunHistory& history,
+                                                     const Ledger& ledger);
 
 }  // namespace failsim::cli::sweep::checks

@@ -1,6 +1,5 @@
 #include "tools/analysis/sweep/judge/monitor_checks.h"
 
-#include "tools/analysis/sweep/judge/judgement.h"
 #include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep::checks {
@@ -27,17 +26,20 @@ void check_monitor(const Baseline& baseline, const RunHistory& history, Shortfal
   const Request* struck = history.struck_by(fault);
   const bool is_blind =
       fault.effect == FaultEffect::kFailsRequest || history.has_fault_taken_quorum;
-  const bool fails = is_blind || must_show(baseline, fault);
+  if (!is_blind && !must_show(baseline, fault)) return;
   if (is_like(baseline.output, run.program.output)) {
-    (fails ? found.undone : found.cautions)
-        .push_back(problem_at(struck, fails ? "unnoticed" : kNotWatched,
-                              "the output is the same as for a healthy cluster"));
+    found.undone.push_back(
+        problem_at(struck, "unnoticed", "the output is the same as for a healthy cluster"));
   } else if (is_blind && only_inserts_lines(baseline.output, run.program.output)) {
-    found.cautions.push_back(
-        problem_at(struck, kStillHealthy,
+    found.undone.push_back(
+        problem_at(struck, "still healthy",
                    "the output still ends with \"" + last_line_of(run.program.output) + "\""));
   } else {
-    found.is_alarm_only_printed = fails;
+    found.is_alarm_only_printed = true;
+    if (!baseline.uses_exit_codes) return;
+    found.undone.push_back(
+        problem_at(struck, "only printed",
+                   "the monitor has exit codes for other faults, but only printed this one"));
   }
 }
 

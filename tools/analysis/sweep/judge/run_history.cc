@@ -10,40 +10,39 @@ namespace failsim::cli::sweep::checks {
 using incident::field;
 using incident::is;
 
-Placement::Placement(const EndState& start) {
+Placement::Placement(const EndState& start) : roles_(start.roles) {
   for (const auto& [name, vm] : start.cluster.vms()) {
     if (vm->is_unclustered()) unclustered_.insert("vm/" + name);
   }
-  for (const auto& [name, role] : start.roles) set(name, role);
+  for (const auto& [id, node] : start.cluster.nodes()) {
+    if (node->paused()) paused_.insert(start.cluster.names().node(id));
+  }
 }
 
-void Placement::set(const std::string& name, const Role& role) {
-  Role& known = roles_[name];
-  running_[known.owner].erase(bare_name(name));
-  if (running_.at(known.owner).empty()) running_.erase(known.owner);
-  known = role;
-  if (role.state == "Running" && !unclustered_.contains(name))
-    running_[role.owner].insert(bare_name(name));
-}
-
-// A VM that the program has created is its own business, so only those of the start are followed.
 void Placement::follow(const incident::Record& event) {
   const std::string& name = event.object();
+  if (is(event, "node-paused")) paused_.insert(bare_name(name));
+  if (is(event, "node-resumed")) paused_.erase(bare_name(name));
   if (is(event, "renamed") && name.starts_with("vm/")) {
     const std::string former = "vm/" + field(event, "from");
     if (unclustered_.contains(former)) unclustered_.insert(name);
-    set(name, roles_[former]);
-    set(former, {});
+    roles_[name] = std::exchange(roles_[former], {});
   }
-  if (!roles_.contains(name)) return;
-  if (is(event, "vm-state")) set(name, {field(event, "to"), roles_.at(name).owner});
-  if (const std::string owner = owner_in(event); !owner.empty())
-    set(name, {roles_.at(name).state, owner});
+  if (is(event, "vm-state")) roles_[name].state = field(event, "to");
+  if (is(event, "resource-state") && roles_.contains("group/" + field(event, "group")))
+    roles_.at("group/" + field(event, "group")).state = field(event, "to");
+  if (const std::string owner = owner_in(event); !owner.empty()) roles_[name].owner = owner;
 }
 
-std::vector<std::string> Placement::vms_on(const std::string& node) const {
-  if (is_empty(node)) return {};
-  return {running_.at(node).begin(), running_.at(node).end()};
+// A role that the program has created has no known owner until it moves, and counts for every node.
+std::vector<std::string> Placement::roles_on(const std::string& node) const {
+  std::vector<std::string> names;
+  for (const auto& [name, role] : roles_) {
+    if (is_serving(role.state) && (role.owner == node || role.owner.empty()) &&
+        !unclustered_.contains(name))
+      names.push_back(name);
+  }
+  return names;
 }
 
 RunHistory::RunHistory(const Run& observed)
@@ -96,6 +95,7 @@ void RunHistory::index_requests() {
       }
     }
   }
+  for (const Request& call : run.failed_calls) failed_calls.push_back({&call, intent_of(call)});
   std::ranges::stable_sort(sent, {}, [](const Sent& one) { return one.request->time_ns; });
 }
 
@@ -221,6 +221,10 @@ bool RunHistory::was_surprised(const Sent* request, std::int64_t time) const {
 std::string owner_in(const incident::Record& event) {
   if (is(event, "owner") || is(event, "group-owner")) return field(event, "to");
   return is(event, "volume-state") ? field(event, "coordinator") : "";
+}
+
+bool is_serving(const std::string& state) {
+  return state == "Running" || state == "Online";
 }
 
 bool is_same_statement(const Origin& one, const Origin& other) {

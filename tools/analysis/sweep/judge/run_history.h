@@ -21,7 +21,7 @@ struct Sent {
   const Request* request;
   Intent intent;
 
-  bool was_refused() const { return request->status >= 400; }
+  bool was_refused() const { return request->status >= 400 && request->task == 0; }
 };
 
 // The program stopped, killed or restarted a node, or its Cluster service.
@@ -32,22 +32,23 @@ struct OwnStop {
   bool returns = false;  // The node joined again, instead of staying down or being evicted.
 };
 
-// Follows the owners and states of the roles from event to event.
+// Follows the owners and states of the roles, and the paused nodes, from event to event.
 class Placement {
  public:
   explicit Placement(const EndState& start);
 
   void follow(const incident::Record& event);
-  // Returns the clustered VMs that run on the node.
-  std::vector<std::string> vms_on(const std::string& node) const;
-  bool is_empty(const std::string& node) const { return !running_.contains(node); }
+  Role role(const std::string& name) const {
+    return roles_.contains(name) ? roles_.at(name) : Role();
+  }
+  bool is_paused(const std::string& node) const { return paused_.contains(node); }
+  // Returns the clustered roles that run on the node, by names such as "vm/web".
+  std::vector<std::string> roles_on(const std::string& node) const;
 
  private:
-  void set(const std::string& name, const Role& role);
-
   std::map<std::string, Role> roles_;
   std::set<std::string> unclustered_;
-  std::map<std::string, std::set<std::string>> running_;
+  std::set<std::string> paused_;
 };
 
 class RunHistory {
@@ -80,6 +81,7 @@ class RunHistory {
   const incident::Account account;
   incident::Records events;  // They follow the state at the start.
   std::vector<Sent> sent;    // The earliest comes first.
+  std::vector<Sent> failed_calls;
   std::vector<OwnStop> stops;
   std::set<std::string> lost_nodes;    // A fault has killed or paused them.
   std::set<std::string> struck_roles;  // A fault has interrupted them, or has killed their node.
@@ -103,6 +105,7 @@ class RunHistory {
 
 // Returns the node that owns the event's object afterwards, or an empty text if it names none.
 std::string owner_in(const incident::Record& event);
+bool is_serving(const std::string& state);
 bool is_same_statement(const Origin& one, const Origin& other);
 Problem problem_at(const Request* request, std::string check, std::string text);
 Problem problem_at(const Sent* sent, std::string check, std::string text);

@@ -71,10 +71,6 @@ bool is_changed_by_fault(const scenario::Operand& operand, const RunHistory& his
 
 }  // namespace
 
-std::string violation_text(const Violation& violation) {
-  return "`" + violation.condition + "` was not always true";
-}
-
 // A violation belongs to whichever acted last before it: the fault or the program.
 std::vector<Problem> own_violations(const RunHistory& history) {
   const Run& run = history.run;
@@ -92,7 +88,8 @@ std::vector<Problem> own_violations(const RunHistory& history) {
       if (sent == nullptr || sent->request->time_ns <= effect || may_be_late) continue;
     }
     if (!history.was_surprised(sent, time))
-      problems.push_back(problem_at(sent, check, violation_text(violation)));
+      problems.push_back(
+          problem_at(sent, check, "`" + violation.condition + "` was not always true"));
   }
   return problems;
 }

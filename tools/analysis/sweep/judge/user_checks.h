@@ -8,8 +8,6 @@
 
 namespace failsim::cli::sweep::checks {
 
-std::string violation_text(const Violation& violation);
-
 // These leave out what a fault alone explains.
 std::vector<Problem> own_violations(const RunHistory& history);
 std::vector<Problem> own_failed_checks(const RunHistory& history);

@@ -1,11 +1,11 @@
-// The calls of a run that failed because failsim lacks a command, a module or a class. Each is a
-// text such as "cmdlet Get-ADUser". Every PowerShell of the run appends them to one file in the
-// cluster's directory as soon as they happen, so they are known even if the program is killed. A
-// sandboxed PowerShell leaves that to its gateway.
+// What the nodes cannot see of a run. Every PowerShell and every failsim command of the run appends
+// it to one file in the cluster's directory at once, so it is known even if the program is killed.
+// A sandboxed PowerShell leaves that to its gateway. There are two kinds of line:
+//
+//   cmdlet Get-ADUser   failsim lacks this, and could not answer the program truthfully
+//   {operation, caller, object, refusal, message, origin, agent, time_ns}
+//                       a cmdlet or a command has failed to make its change
 #pragma once
-
-#include <string>
-#include <vector>
 
 #include "tools/backend/client/directory.h"
 
@@ -21,7 +21,8 @@ inline fs::path missing_commands_file(const ClusterDirectory& directory) {
   return directory.path() / "missing-commands";
 }
 
-// Returns the sorted lines of the file. It throws if the file is gone.
-std::vector<std::string> read_missing_commands(const ClusterDirectory& directory);
+struct Run;
+// Adds the lines of the file to the run. It throws if the file is gone.
+void read_unseen_calls(const ClusterDirectory& directory, Run& run);
 
 }  // namespace failsim::cli::sweep

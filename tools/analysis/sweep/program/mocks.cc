@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <cctype>
 #include <cstdlib>
+#include <regex>
 #include <set>
+
+#include <boost/algorithm/string/join.hpp>
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/script_program.h"
+#include "tools/analysis/sweep/replay/fingerprint.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
@@ -68,6 +72,46 @@ void wrap_powershell(const fs::path& folder) {
   ::setenv("PATH", in_front_of("PATH", folder, ':').c_str(), 1);
 }
 
+// An import may pin a version, so a mocked module has each version that the program mentions. The
+// highest satisfies any minimum.
+std::set<std::string> module_versions(const Options& options) {
+  static const std::regex kVersion(R"(\b\d{1,9}(\.\d{1,9}){1,3}\b)");
+  constexpr std::size_t kMostVersions = 100;
+  std::vector<std::string> texts = {boost::join(options.command, " ")};
+  for (const fs::path& file : input_files(options)) {
+    if (failsim::folded(file.extension().string()).starts_with(".ps"))
+      texts.push_back(read_file(file).value_or(""));
+  }
+  std::set<std::string> versions = {"9999.0"};
+  for (std::string& text : texts) {
+    std::erase(text, '\0');  // In UTF-16, a zero follows each of these letters.
+    for (std::sregex_iterator one(text.begin(), text.end(), kVersion), end;
+         one != end && versions.size() < kMostVersions; ++one)
+      versions.insert(one->str());
+  }
+  return versions;
+}
+
+// The sandbox sees only the copy of the mocks, so the files that they name are copied, too.
+void copy_neighbours(const Mocks& mocks, const fs::path& folder) {
+  const std::string text = failsim::folded(mocks.text);
+  if (text.find("$psscriptroot") == std::string::npos) return;
+  const fs::path source = fs::absolute(mocks.file).parent_path();
+  static const std::regex kPath(
+      R"(\$psscriptroot[)}"]*(?:[\\/]|\s+(?:-childpath\s+)?['"]?)([\w.\\/-]{1,200}))",
+      std::regex::icase);
+  for (std::sregex_iterator one(mocks.text.begin(), mocks.text.end(), kPath), end; one != end;
+       ++one) {
+    std::string name = one->str(1);
+    std::ranges::replace(name, '\\', '/');
+    const fs::path relative = fs::path(name).lexically_normal().relative_path();
+    if (relative.empty() || *relative.begin() == ".." || !fs::is_regular_file(source / relative))
+      continue;
+    make_directories((folder / relative).parent_path());
+    replace_file(folder / relative, read_file(source / relative).value_or(""));
+  }
+}
+
 }  // namespace
 
 Mocks read_mocks(const fs::path& file) {
@@ -88,6 +132,9 @@ Mocks read_mocks(const fs::path& file) {
   if (read->contains("error")) fail_usage(name + " " + as_one_line(text_in(*read, "error")), "");
   Mocks mocks{.file = file, .text = text_in(*read, "text")};
   for (const json::value& one : array_in(*read, "functions")) mocks.functions.push_back(plain(one));
+  for (const json::value& one : array_in(*read, "programs")) {
+    if (is_plain_command_name(plain(one))) mocks.programs.push_back(plain(one));
+  }
   for (const json::value& one : array_in(*read, "modules")) {
     if (!is_plain_command_name(mocks.modules.emplace_back(plain(one))))
       fail_usage(name + " lists \"" + shortened(plain(one)) + "\", which is no module's name.", "");
@@ -95,19 +142,32 @@ Mocks read_mocks(const fs::path& file) {
   return mocks;
 }
 
-void prepare_powershells(const std::optional<Mocks>& mocks, const fs::path& scratch) {
+void prepare_powershells(const Options& options, const fs::path& scratch) {
+  const std::optional<Mocks>& mocks = options.mocks;
   wrap_powershell(scratch / "wrapper");
   // A command gets the file of its own cluster. Until then, the calls are not recorded.
   ::setenv(kMissingVariable, "/dev/null", 1);
   ::unsetenv(kMocksVariable);
   if (!mocks) return;
   const fs::path folder = scratch / "mocks";
-  make_directories(folder);
+  make_directories(folder / "programs");
+  copy_neighbours(*mocks, folder);
   replace_file(folder / "mocks.ps1", mocks->text);
-  for (const std::string& module : mocks->modules) {
-    make_directories(folder / module);
-    // The version satisfies any minimum that a script requires.
-    replace_file(folder / module / (module + ".psd1"), "@{ ModuleVersion = '9999.0' }\n");
+  replace_file(folder / "mocks.source", fs::absolute(mocks->file).string());
+  // Only a file has an exit code, and sets $? by it.
+  for (const std::string& program : mocks->programs) {
+    const std::string call = "& 'Mock-" + program + "' @args";
+    replace_file(folder / "programs" / ("Mock-" + failsim::folded(program) + ".ps1"),
+                 "$global:LASTEXITCODE = 0\nif ($MyInvocation.ExpectingInput) { $input | " + call +
+                     " } else { " + call + " }\nexit $global:LASTEXITCODE\n");
+  }
+  for (const std::string& version :
+       mocks->modules.empty() ? std::set<std::string>() : module_versions(options)) {
+    for (const std::string& module : mocks->modules) {
+      make_directories(folder / module / version);
+      replace_file(folder / module / version / (module + ".psd1"),
+                   "@{ ModuleVersion = '" + version + "' }\n");
+    }
   }
   ::setenv(kMocksVariable, folder.c_str(), 1);
   ::setenv("PSModulePath", in_front_of("PSModulePath", folder, ':').c_str(), 1);

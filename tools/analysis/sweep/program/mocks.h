@@ -2,7 +2,6 @@
 // tools/windows/powershell/lib/mocks.ps1 loads them.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,7 +14,7 @@ Mocks read_mocks(const fs::path& file);
 
 // Sets the variables that make every PowerShell below this process record missing commands and
 // load the mocks. The files for that are written into `scratch`.
-void prepare_powershells(const std::optional<Mocks>& mocks, const fs::path& scratch);
+void prepare_powershells(const Options& options, const fs::path& scratch);
 
 // Returns a first mocks file for these missing commands (missing_commands.h). read_mocks() rejects
 // it until the user has filled in or deleted every function.

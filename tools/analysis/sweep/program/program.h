@@ -69,13 +69,12 @@ struct ProgramEnd {
   std::string output;  // It contains standard output and standard error.
   std::vector<OutputMark> output_marks;
 
-  // These are known only for a script that has exited or has ended with its computer. The first two
-  // have the messages of the first errors and warnings that it displayed.
+  // These are known only for a script that has exited or has ended with its computer. They have
+  // the messages of the first errors and warnings that it displayed.
   std::vector<std::string> errors;
   std::vector<std::string> warnings;
-  std::vector<std::string> not_simulated;  // An example is "cmdlet Get-ADUser".
-  // These calls have failed because failsim lacks them (missing_commands.h). They are known for
-  // any program, however it has ended. The first copy also has those of the second.
+  // The program has used these, and failsim lacks them (missing_commands.h). They are known for any
+  // program, however it has ended. The first copy also has those of the second.
   std::vector<std::string> missing_commands;
   // These nodes have booted, and a script has continued in their start-up tasks.
   std::vector<std::string> continued_on;

@@ -81,9 +81,9 @@ class ScriptCopy : public RunningCopy {
     }
     end.errors = texts("errors");
     end.warnings = texts("warnings");
-    end.not_simulated = texts("not_simulated");
-    if (!is_strict_ || end.not_simulated.empty()) return;
-    end.output += "failsim does not simulate the " + boost::join(end.not_simulated, ", the ") +
+    const std::vector<std::string> lacking = texts("not_simulated");
+    if (!is_strict_ || lacking.empty()) return;
+    end.output += "failsim does not simulate the " + boost::join(lacking, ", the ") +
                   ", and --strict was given.\n";
     end.exit = kExitFailed;
     end.stopped = StopReason::kNone;

@@ -48,6 +48,13 @@ std::set<fs::path> files_beside_script(const Options& options) {
   return files;
 }
 
+bool is_powershell_code(std::string_view file) {
+  const std::string name = failsim::folded(file);
+  return name.ends_with(".ps1") || name.ends_with(".psm1") || name.ends_with(".psd1");
+}
+
+}  // namespace
+
 std::set<fs::path> input_files(const Options& options) {
   std::set<fs::path> files(options.command.begin(), options.command.end());
   std::istringstream words(boost::join(options.command, " ") + " " + options.setup + " " +
@@ -61,13 +68,6 @@ std::set<fs::path> input_files(const Options& options) {
   });
   return files;
 }
-
-bool is_powershell_code(std::string_view file) {
-  const std::string name = failsim::folded(file);
-  return name.ends_with(".ps1") || name.ends_with(".psm1") || name.ends_with(".psd1");
-}
-
-}  // namespace
 
 json::object fingerprint_of(const Options& options) {
   json::object files;

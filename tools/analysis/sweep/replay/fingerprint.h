@@ -2,12 +2,16 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "tools/analysis/sweep/options.h"
 #include "tools/base/json.h"
 
 namespace failsim::cli::sweep {
+
+// Returns the files that the commands name, and those in the folder of a script.
+std::set<fs::path> input_files(const Options& options);
 
 // It covers the options, the imported cluster, the build of failsim, the files that the commands
 // name, and the folder of a script. Take it before the program can change those files.

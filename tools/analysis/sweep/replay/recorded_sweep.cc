@@ -6,6 +6,7 @@
 #include "tools/analysis/sweep/program/answers.h"
 #include "tools/analysis/sweep/replay/fingerprint.h"
 #include "tools/analysis/sweep/replay/request_log.h"
+#include "tools/analysis/sweep/replay/saved_baseline.h"
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/check/report/run_directory.h"
 
@@ -36,8 +37,6 @@ Preparation preparation_in(const json::object& stored) {
   preparation.reads_input = stored.at("reads_input").as_bool();
   preparation.shown = stored.at("shown").as_object();
   preparation.start_time_ns = stored.at("start_time_ns").to_number<std::int64_t>();
-  for (const json::value& call : stored.at("missing_commands").as_array())
-    preparation.missing_commands.push_back(plain(call));
   return preparation;
 }
 
@@ -58,17 +57,15 @@ void save_preparation(const fs::path& report, const Preparation& preparation,
   const std::vector<std::string> answers = shown_answers(options);
   json::array cases;
   for (const Case& one : preparation.cases) cases.push_back(case_to_json(one));
-  json::object content = options.secrets->redacted(
-      {{"answers", json::array(answers.begin(), answers.end())},
-       {"baseline", baseline_to_json(preparation.baseline)},
-       {"duration_ms", preparation.usual.on_cluster_clock.count()},
-       {"real_ms", preparation.usual.real.count()},
-       {"reads_input", preparation.reads_input},
-       {"missing_commands",
-        json::array(preparation.missing_commands.begin(), preparation.missing_commands.end())},
-       {"cases", std::move(cases)},
-       {"shown", preparation.shown},
-       {"start_time_ns", preparation.start_time_ns}});
+  json::object content =
+      options.secrets->redacted({{"answers", json::array(answers.begin(), answers.end())},
+                                 {"baseline", baseline_to_json(preparation.baseline)},
+                                 {"duration_ms", preparation.usual.on_cluster_clock.count()},
+                                 {"real_ms", preparation.usual.real.count()},
+                                 {"reads_input", preparation.reads_input},
+                                 {"cases", std::move(cases)},
+                                 {"shown", preparation.shown},
+                                 {"start_time_ns", preparation.start_time_ns}});
   content["fingerprint"] = fingerprint;
   write_for_replay(report / kPreparationFile, content);
 }

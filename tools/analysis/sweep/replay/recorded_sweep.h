@@ -21,7 +21,6 @@ struct Preparation {
   std::vector<Case> cases;   // These are the cases of all kinds that have one fault.
   json::object shown;        // This is the field `baseline` of the result.
   std::int64_t start_time_ns = 0;
-  std::vector<std::string> missing_commands;
 };
 
 struct RecordedSweep {

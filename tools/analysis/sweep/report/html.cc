@@ -82,10 +82,10 @@ std::string warning_cards(const json::array& warnings) {
   std::string others;
   for (std::size_t i = 0; i < warnings.size(); ++i) {
     (i < kWarningsOpen ? first : others) +=
-        card("warning", "warning", "Without any fault, " + text_at(warnings[i], "text"),
-             detail_list(wording::origin_details("look at", warnings[i].at("origin"))));
+        card("warning", "inconclusive", "Without any fault, " + text_at(warnings[i], "text"),
+             detail_list(wording::warning_details(warnings[i])));
   }
-  return others.empty() ? first : first + disclosure("More warnings", others);
+  return others.empty() ? first : first + disclosure("More doubts", others);
 }
 
 }  // namespace failsim::cli::sweep::html

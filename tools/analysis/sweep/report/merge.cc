@@ -23,13 +23,14 @@ constexpr const char* kResultSchema = R"({
   "baseline": {
     "requests": 0, "duration_ms": 0, "page": "", "changes": [{"name": "", "title": ""}],
     "passed": false, "monitor": false, "last_lines": [""], "missing_commands": [""],
+    "allowed": [""],
     "actions": [{"name": "", "title": "", "?origin": ORIGIN}]},
-  "warnings": [{"text": "", "?origin": ORIGIN}],
+  "warnings": [{"text": "", "allow": "", "?origin": ORIGIN}],
   "runs": [{
     "case": "", "when": "", "operation": "", "replay": "", "page": "", "verdict": "",
     "problems": [""], "?check": "", "duration_ms": 0, "?outcome": "", "at": "",
     "title": "", "blamed": "", "blamed_title": "", "prompt": "", "exact_time": false,
-    "alarm_only_printed": false, "not_simulated": [""], "missing_commands": [""],
+    "allow": "", "allowed": [""], "made_changes": 0, "needless_changes": 0, "missing_commands": [""],
     "unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
     "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";

@@ -28,7 +28,7 @@ std::string progress_time_text(std::chrono::milliseconds time) {
 SweepProgress::SweepProgress(bool is_enabled, std::optional<std::chrono::milliseconds> budget,
                              std::size_t jobs, Clock::time_point now)
     : output_(is_enabled), jobs_(jobs), last_line_(now) {
-  if (budget) deadline_ = now + *budget;
+  budget_ = budget;
 }
 
 void SweepProgress::keep_showing() {
@@ -66,6 +66,7 @@ void SweepProgress::plan(std::size_t more_runs) {
 void SweepProgress::started(const std::string& name, Clock::time_point now) {
   const std::lock_guard lock(mutex_);
   status_ = {};
+  if (budget_ && !deadline_) deadline_ = now + *budget_;
   running_.push_back({name, now});
   show(now);
 }

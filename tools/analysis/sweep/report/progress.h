@@ -21,7 +21,7 @@ class SweepProgress {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // It writes to standard error. The budget counts from `now`.
+  // It writes to standard error. The budget counts from the start of the first case.
   SweepProgress(bool is_enabled, std::optional<std::chrono::milliseconds> budget, std::size_t jobs,
                 Clock::time_point now = Clock::now());
 
@@ -50,6 +50,7 @@ class SweepProgress {
   std::mutex mutex_;
   Progress output_;
   const std::size_t jobs_;
+  std::optional<std::chrono::milliseconds> budget_;
   std::optional<Clock::time_point> deadline_;
   Clock::time_point last_line_;
   Activity status_;

@@ -109,36 +109,24 @@ const char* fault_position(const Request& request) {
   return request.is_read ? "read" : request.is_power_action ? "power" : "change";
 }
 
-// A script that meets errors without any fault may not have tried what it does on Windows.
-std::vector<Problem> emulation_warnings(const ProgramEnd& end) {
-  std::vector<Problem> warnings;
-  std::vector<std::string> ignored = end.not_simulated;
-  // The missing commands have a sentence of their own.
-  std::erase_if(ignored, [&end](const std::string& what) {
-    return std::ranges::count(end.missing_commands, what) != 0;
-  });
-  if (!ignored.empty()) {
-    warnings.push_back({"not simulated", "the script uses what failsim does not simulate: " +
-                                             incident::first_few(ignored)});
-  }
-  if (end.exit == 0 && !end.errors.empty()) {
-    warnings.push_back({kDisplayedErrors,
-                        "the script goes on after an error: " + last_line_of(end.errors.front())});
-  }
-  return warnings;
-}
-
-// The verdict is about the program, so a run can pass although a fault has left the cluster down.
-std::vector<Problem> single_run_warnings(const Trial& trial) {
+// These concern the faults and the cluster, so they do not change the verdict about the program.
+std::vector<Problem> notes_about_faults(const Trial& trial) {
   if (trial.runs.empty()) return {};
   const Run& run = *trial.runs.front();
-  std::vector<Problem> warnings = emulation_warnings(run.program);
-  if (!trial.doubt && !run.missed_fault.empty()) warnings.push_back({"missed", run.missed_fault});
+  std::vector<Problem> notes;
+  if (trial.judgement.outcome == Outcome::kHarm && !run.missed_fault.empty())
+    notes.push_back({"missed", run.missed_fault});
   if (const auto left = account_before_healing(run)) {
-    warnings.push_back(
+    notes.push_back(
         {"active fault", "a fault was still active when the program ended. " + left->headline()});
   }
-  return warnings;
+  return notes;
+}
+
+json::array allowed_json(const std::vector<Problem>& allowed) {
+  json::array texts;
+  for (const Problem& problem : allowed) texts.emplace_back(problem.text);
+  return texts;
 }
 
 // The first run is followed by its second copy or its rerun.
@@ -167,7 +155,6 @@ void add_program_fields(const Trial& trial, json::object& row) {
   const std::vector<const ProgramEnd*> ends = program_ends_of(trial);
   bool is_exact = !ends.empty();
   std::string prompt;
-  std::set<std::string> not_simulated;
   std::set<std::string> missing;
   json::array real_time_waits;
   for (const ProgramEnd* end : ends) {
@@ -178,17 +165,15 @@ void add_program_fields(const Trial& trial, json::object& row) {
     }
     is_exact = is_exact && end->is_time_exact;
     if (prompt.empty()) prompt = end->prompt;
-    not_simulated.insert(end->not_simulated.begin(), end->not_simulated.end());
     missing.insert(end->missing_commands.begin(), end->missing_commands.end());
   }
-  not_simulated.insert(missing.begin(), missing.end());
   const json::object first = ends.empty() ? ending_json({}) : ending_json(*ends.front());
   row.insert(first.begin(), first.end());
   row["second_run"] = ends.size() > 1 ? json::value(ending_json(*ends.back())) : json::value();
   row["prompt"] = as_one_line(prompt);
   row["healed_faults"] = std::move(healed);
-  row["not_simulated"] = json::array(not_simulated.begin(), not_simulated.end());
-  row["missing_commands"] = json::array(missing.begin(), missing.end());
+  for (const char* key : {"not_simulated", "missing_commands"})
+    row[key] = json::array(missing.begin(), missing.end());
   row["real_ms"] = real.count();
   row["overhead_ms"] = (std::max(trial.elapsed, real) - real).count();
   row["exact_time"] = is_exact;
@@ -212,6 +197,7 @@ json::array Report::problems_json(const std::vector<Problem>& problems) const {
   for (const Problem& problem : problems) {
     rows.push_back({{"check", problem.check},
                     {"text", problem.text},
+                    {"allow", allowance_for(problem)},
                     {"origin", sources_.describe(problem.origin)}});
   }
   return rows;
@@ -241,13 +227,14 @@ json::object Report::baseline_json(const Run& run) const {
           {"last_lines", json::array()},
           {"missing_commands",
            json::array(run.program.missing_commands.begin(), run.program.missing_commands.end())},
-          {"warnings", problems_json(emulation_warnings(run.program))}};
+          {"allowed", json::array()},
+          {"warnings", json::array()}};
 }
 
 json::object Report::add_baseline(const Run& run, const Baseline& baseline) {
   baseline_ = baseline_json(run);
-  json::array warnings = baseline_.at("warnings").as_array();
-  for (const json::value& harm : problems_json(baseline.warnings)) warnings.push_back(harm);
+  const json::array warnings = problems_json(baseline.warnings);
+  baseline_["allowed"] = allowed_json(baseline.allowed);
   baseline_["passed"] = true;
   baseline_["monitor"] = baseline.is_monitor;
   baseline_["warnings"] = warnings;
@@ -263,23 +250,33 @@ void Report::reuse_baseline(json::object baseline) {
 json::object Report::row_of(const Trial& trial) const {
   const Step step = trial.faults.empty() ? Step() : trial.faults.back();
   const bool has_step = !trial.faults.empty();
-  const Outcome outcome = trial.judgement.outcome;
-  const std::vector<Problem> problems =
-      trial.doubt ? std::vector{*trial.doubt} : trial.judgement.problems;
+  const Judgement& judgement = trial.judgement;
+  const std::optional<Problem>& doubt = judgement.doubt;
+  const Outcome outcome = judgement.outcome;
+  const std::vector<Problem> problems = doubt ? std::vector{*doubt} : judgement.problems;
+  // These checks describe the run as a whole, which nobody can accept.
+  const auto can_allow = [](const std::string& check) {
+    return !std::set<std::string>{"", "timeout", "error", "interrupted", "rerun exit"}.contains(
+        check);
+  };
   const Problem worst = problems.empty() ? Problem() : problems.front();
   json::array texts;
   for (const Problem& problem : problems) texts.emplace_back(problem.text);
   json::object row = {
       {"case", trial.name.empty() && has_step ? name_of(trial.faults) : trial.name},
       {"when", trial.when.empty() && has_step ? sentence_of(trial.faults) : trial.when},
-      {"verdict", trial.doubt ? "inconclusive" : verdict_of(outcome, options_.timeout.has_value())},
-      {"outcome", trial.doubt ? json::value() : json::value(name_of(outcome))},
+      {"verdict", doubt ? "inconclusive" : verdict_of(outcome, options_.timeout.has_value())},
+      {"outcome", doubt ? json::value() : json::value(name_of(outcome))},
       {"check", problems.empty() ? json::value() : json::value(worst.check)},
       {"problems", std::move(texts)},
-      {"unfinished", trial.doubt ? json::array() : problems_json(trial.judgement.unfinished)},
-      {"alarm_only_printed", !trial.doubt && trial.judgement.is_alarm_only_printed},
+      {"unfinished", doubt ? json::array() : problems_json(judgement.unfinished)},
+      {"alarm_only_printed", !doubt && judgement.is_alarm_only_printed},
+      {"allow", can_allow(worst.check) ? allowance_for(worst) : ""},
+      {"allowed", allowed_json(judgement.allowed)},
+      {"made_changes", judgement.made_changes},
+      {"needless_changes", judgement.needless_changes},
       {"origin", sources_.describe(worst.origin)},
-      {"blamed", worst.request},
+      {"blamed", worst.title.empty() ? "" : worst.request},
       {"blamed_title", worst.title},
       {"kind", has_step ? step.fault->name : ""},
       {"at", has_step ? fault_position(step.request) : ""},
@@ -366,7 +363,7 @@ json::object Report::finish_single_run(const Trial& trial) {
   row["command"] = reported_command(options_);
   add_environment_fields(options_, row);
   write_mocks_template(row, folder_);
-  row["warnings"] = problems_json(single_run_warnings(trial));
+  row["warnings"] = problems_json(notes_about_faults(trial));
   row["output_file"] = write_output("output", trial.runs);
   write_evidence(incident::kEvidenceFile, trial, row);
   const std::string page = write(kFirstPage, html::run_page(row, trial.runs, sources_, false));

@@ -24,8 +24,6 @@ struct Trial {
   // The run with faults is followed by its rerun. It is empty if nothing could be observed.
   std::vector<const Run*> runs = {};
   Judgement judgement = {};
-  // If this is set, the run is inconclusive for this reason, and the judgement is ignored.
-  std::optional<Problem> doubt = {};
   std::string replay = {};
   std::chrono::milliseconds elapsed{0};  // This real time includes the reset and the observation.
   // These replace the name and the sentence of `faults` if they are not empty.

@@ -92,17 +92,16 @@ void add_totals(json::object& result) {
   json::array findings;
   for (const Finding& finding : findings_of(result)) findings.push_back(finding_json(finding));
   std::uint64_t simulated = 0;
-  std::set<std::string> missing;
-  const auto add_missing = [&missing](const json::value& run) {
-    for (const std::string& call : texts_at(run.as_object(), "missing_commands"))
-      missing.insert(call);
-  };
-  add_missing(result.at("baseline"));
-  for (const json::value& run : result.at("runs").as_array()) {
+  for (const json::value& run : result.at("runs").as_array())
     simulated += number_at(run, "duration_ms");
-    add_missing(run);
+  for (const char* key : {"missing_commands", "allowed"}) {
+    const std::vector<std::string> usual = texts_at(result.at("baseline").as_object(), key);
+    std::set<std::string> all(usual.begin(), usual.end());
+    for (const json::value& run : result.at("runs").as_array()) {
+      for (const std::string& text : texts_at(run.as_object(), key)) all.insert(text);
+    }
+    result[key] = json::array(all.begin(), all.end());
   }
-  result["missing_commands"] = json::array(missing.begin(), missing.end());
   result["passed"] = runs_with(result, "verdict", "pass");
   result["failed"] = runs_with(result, "verdict", "fail");
   result["inconclusive"] = runs_with(result, "verdict", "inconclusive");
@@ -117,6 +116,8 @@ std::vector<std::string> gaps_of(const json::object& result) {
   if (ending == Ending::kInterrupted) gaps.emplace_back("The sweep was interrupted.");
   if (ending == Ending::kError) gaps.push_back("The sweep stopped: " + text_at(result, "error"));
   if (ending == Ending::kBaselineFailed) gaps.push_back(text_at(result, "error"));
+  if (!result.at("warnings").as_array().empty())
+    gaps.emplace_back("The baseline is in doubt, so the sweep is inconclusive.");
   const bool is_merged = result.contains("missing_shards");
   if (is_merged && number_at(result, "missing_shards") != 0) {
     gaps.push_back("The results of " +

@@ -36,7 +36,8 @@ std::string finding_key(const json::object& run);
 // Groups the runs that did not pass. The most serious finding comes first.
 std::vector<Finding> findings_of(const json::object& result);
 
-// Adds the fields that follow from the runs: the counts, the findings and the missing commands.
+// Adds the fields that follow from the runs: the counts, the findings, the missing commands and
+// what --allow has accepted.
 void add_totals(json::object& result);
 
 // Returns a sentence for each reason why the result is no all-clear, even if every run passed.

@@ -139,22 +139,13 @@ std::string outcome_card(const json::object& row) {
     more.push_back({"also", wording::brief_problem(problems[i])});
   for (const json::value& left : row.at("unfinished").as_array())
     more.push_back({"unfinished", text_at(left, "text")});
-  const wording::Look& look = wording::look_of(row);
   return card(
-      look.name, look.words, problems.empty() ? "The run passed." : plain(problems.front()),
+      wording::look_of(row).name, wording::outcome_text(row),
+      problems.empty() ? "The run passed." : plain(problems.front()),
       detail_list(details) +
           (more.size() <= kProblemsOpen
                ? detail_list(more)
                : disclosure(std::to_string(more.size()) + " more problems", detail_list(more))));
-}
-
-// Only the row of a single run has warnings and notes.
-std::string run_warning_cards(const json::object& row) {
-  if (!row.contains("warnings")) return "";
-  std::string cards;
-  for (const json::value& warning : row.at("warnings").as_array())
-    cards += card("warning", "warning", text_at(warning, "text"), "");
-  return cards + note_cards(wording::environment_notes(row));
 }
 
 }  // namespace
@@ -163,7 +154,8 @@ std::string run_page(const json::object& row, const std::vector<const Run*>& run
                      const SourceLines& sources, bool has_matrix) {
   const std::string title = text_at(row, has_matrix ? "case" : "command");
   return document(title, (has_matrix ? kLinkToMatrix : "") + text_element("h1", "", title) +
-                             outcome_card(row) + run_warning_cards(row) +
+                             outcome_card(row) +
+                             (has_matrix ? "" : note_cards(wording::environment_notes(row))) +
                              run_sections(runs, sources, row.at("origin")));
 }
 

@@ -17,10 +17,6 @@ std::string indented_line(const std::string& text) {
   return "      " + as_one_line(text);
 }
 
-std::string warning_line(const std::string& text) {
-  return std::string(wording::kWarningLabel) + as_one_line(text);
-}
-
 std::string detail_text(const wording::Detail& detail) {
   return (detail.label.empty() ? "" : detail.label + ": ") + as_one_line(detail.text) +
          (detail.text.empty() || detail.code.empty() ? "" : ": ") + as_lines(detail.code);
@@ -68,12 +64,13 @@ void add_baseline_lines(const json::object& result, SummaryLines& lines) {
   for (const json::value& line : output) lines.push_back(indented_line(plain(line)));
   const json::array& warnings = result.at("warnings").as_array();
   for (std::size_t i = 0; i < std::min(warnings.size(), kWarningsShown); ++i) {
-    lines.push_back(warning_line("without any fault, " + text_at(warnings[i], "text")));
-    add_detail_lines(wording::origin_details("look at", warnings[i].at("origin")), lines);
+    lines.push_back(
+        as_one_line("INCONCLUSIVE  without any fault, " + text_at(warnings[i], "text")));
+    add_detail_lines(wording::warning_details(warnings[i]), lines);
   }
   if (warnings.size() > kWarningsShown) {
     lines.push_back("The report has " +
-                    incident::counted(warnings.size() - kWarningsShown, "more warning") + ".");
+                    incident::counted(warnings.size() - kWarningsShown, "more doubt") + ".");
   }
 }
 
@@ -134,7 +131,7 @@ std::vector<std::string> summary_lines(const json::object& result) {
 std::vector<std::string> outcome_lines(const json::object& run) {
   constexpr std::size_t kProblemsShown = 8;
   const json::array& left = run.at("unfinished").as_array();
-  SummaryLines lines = {"Outcome: " + std::string(wording::look_of(run).words) + "."};
+  SummaryLines lines = {"Outcome: " + wording::outcome_text(run) + "."};
   if (run.at("verdict") != "pass") {
     lines.push_back(as_one_line(wording::headline(run)));
     add_detail_lines(wording::details_of(run), lines);
@@ -144,8 +141,6 @@ std::vector<std::string> outcome_lines(const json::object& run) {
     lines.push_back(indented_line("unfinished: " + text_at(left[i], "text")));
   if (left.size() > kProblemsShown)
     lines.back() += " (and " + std::to_string(left.size() - kProblemsShown) + " more)";
-  for (const json::value& warning : run.at("warnings").as_array())
-    lines.push_back(warning_line(text_at(warning, "text")));
   for (const std::string& note : wording::environment_notes(run))
     lines.push_back(as_one_line(note));
   return lines;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include <boost/algorithm/string/join.hpp>
 
@@ -49,16 +48,26 @@ class Tally {
 }  // namespace
 
 const Look& look_of(const json::object& run) {
-  const auto has = [&run](JsonKey list, const char* check) {
-    return std::ranges::any_of(
-        array_in(run, list), [check](const json::value& one) { return one.at("check") == check; });
-  };
   std::string name = text_at(run, run.at("outcome").is_null() ? "verdict" : "outcome");
-  if (name == name_of(Outcome::kDone) &&
-      (has("unfinished", kFailedChange) || has("warnings"_opt, kDisplayedErrors)))
-    name = "doubtful";
+  if (name == name_of(Outcome::kDone) && run.at("made_changes") == 0 &&
+      run.at("needless_changes") == 0 && run.at("allowed").as_array().empty())
+    name = "unchanged";
   return kLooks.at(
       static_cast<std::size_t>(std::ranges::find(kLooks, name, &Look::name) - kLooks.begin()));
+}
+
+std::string outcome_text(const json::object& run) {
+  const Look& look = look_of(run);
+  if (look.name != name_of(Outcome::kDone)) return std::string(look.words);
+  const std::uint64_t made = number_at(run, "made_changes");
+  const std::uint64_t needless = number_at(run, "needless_changes");
+  const std::string text = "made " + (made == 0 ? "no change" : counted(made, "change"));
+  if (!run.at("allowed").as_array().empty()) return text + ", and passed with --allow";
+  if (needless != 0)
+    return text + ", and requested " + std::to_string(needless) + " that " +
+           (needless == 1 ? "was" : "were") + " not needed";
+  return made == 1 ? "made the change that it requested"
+                   : "made all " + counted(made, "change") + " that it requested";
 }
 
 std::size_t count_of(const json::object& result, const Look& look) {
@@ -104,6 +113,12 @@ std::vector<Detail> origin_details(const std::string& label, const json::value& 
   return {{label, place_text(place), source}};
 }
 
+std::vector<Detail> warning_details(const json::value& warning) {
+  std::vector<Detail> details = origin_details("look at", warning.at("origin"));
+  details.push_back({"to accept it", "", "--allow " + shell_word(text_at(warning, "allow"))});
+  return details;
+}
+
 std::vector<Detail> details_of(const json::object& run) {
   std::vector<Detail> details;
   if (run.at("when") != "") details.push_back({"", text_at(run, "when")});
@@ -115,6 +130,8 @@ std::vector<Detail> details_of(const json::object& run) {
   if (run.at("origin").is_null() && run.at("blamed_title") != "" &&
       run.at("blamed_title") != run.at("title"))
     details.push_back({"look at", "", text_at(run, "blamed_title")});
+  if (run.at("allow") != "")
+    details.push_back({"to accept it", "", "--allow " + shell_word(text_at(run, "allow"))});
   if (run.at("replay") != "") details.push_back({"again", "", text_at(run, "replay")});
   if (run.contains("evidence")) {
     details.push_back(
@@ -164,6 +181,17 @@ std::vector<std::string> environment_notes(const json::object& result) {
                          ? ", fill it in, and add --mocks FILE to the command."
                          : " into your mocks file, and fill it in."));
   }
+  if (const auto allowed = texts_at(result, "allowed"); !allowed.empty()) {
+    constexpr std::size_t kShown = 10;
+    for (std::size_t i = 0; i < std::min(allowed.size(), kShown); ++i)
+      notes.push_back("--allow has accepted this: " + allowed[i] + ".");
+    if (allowed.size() > kShown)
+      notes.push_back("The JSON result lists all " + std::to_string(allowed.size()) + ".");
+  }
+  if (!result.contains("baseline")) {
+    for (const json::value& note : result.at("warnings").as_array())
+      notes.push_back("Note that " + text_at(note, "text"));
+  }
   if (const auto mocked = texts_at(result, "mocked"); !mocked.empty())
     notes.push_back("These were mocked: " + boost::join(mocked, ", ") + ".");
   if (result.at("interpreter") != "")
@@ -173,54 +201,18 @@ std::vector<std::string> environment_notes(const json::object& result) {
 }
 
 std::vector<std::string> notes_of(const json::object& result) {
-  std::map<const Caution*, Tally> cautions;
   Tally unfinished;
   Tally prompts;
-  Tally not_simulated;
-  Tally printed_alarms;
   std::size_t inexact = 0;
   const json::array& runs = result.at("runs").as_array();
-  const json::value* const signal = std::ranges::find_if(runs, [](const json::value& run) {
-    const json::value* const exit = run.as_object().if_contains("exit");
-    return exit != nullptr && !exit->is_null() && *exit != 0;
-  });
   for (const json::value& run : runs) {
     if (!run.at("outcome").is_null() && !run.at("exact_time").as_bool()) ++inexact;
-    std::string missing;
-    for (const json::value& what : run.at("not_simulated").as_array()) {
-      if (std::ranges::count(run.at("missing_commands").as_array(), what) == 0)
-        missing += (missing.empty() ? "" : ", ") + plain(what);
-    }
-    if (!missing.empty()) not_simulated.add(missing, missing + " in " + text_at(run, "case") + ".");
     if (run.at("verdict") != "pass") continue;
-    if (run.at("alarm_only_printed").as_bool() && signal != runs.end()) {
-      printed_alarms.add("", text_at(run, "case") + ". It exits with " + plain(signal->at("exit")) +
-                                 " in " + text_at(*signal, "case") +
-                                 ", so its callers may rely on that.");
-    }
-    const json::array& left = run.at("unfinished").as_array();
-    std::set<const Caution*> warned;
-    for (const json::value& one : left) {
-      const Caution* caution = std::ranges::find(kCautions, text_at(one, "check"), &Caution::check);
-      if (caution == kCautions.end() || !warned.insert(caution).second) continue;
-      const std::string place = place_text(one.at("origin"));
-      const std::string name = text_at(run, "case");
-      const std::string group = place.empty() ? name.substr(name.rfind(':') + 1) : place;
-      std::string example = place.empty() ? "" : place + ": ";
-      example.append(text_at(one, "text")).append(" in ").append(name).append(".");
-      cautions[caution].add(caution->is_split ? group : "", example);
-    }
-    if (warned.empty() && !left.empty())
+    if (const json::array& left = run.at("unfinished").as_array(); !left.empty())
       unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");
     if (run.at("prompt") != "") prompts.add("", "\"" + text_at(run, "prompt") + "\"");
   }
   std::vector<std::string> notes;
-  for (const auto& [caution, tally] : cautions)
-    tally.describe(" passed, but " + std::string(caution->clause), notes);
-  printed_alarms.describe(" passed, but the monitor only printed the fault, and exited with 0",
-                          notes);
-  not_simulated.describe(" used what failsim does not simulate", notes);
-  for (std::string& warning : notes) warning.insert(0, kWarningLabel);
   unfinished.describe(" passed, but left work for the operator", notes);
   prompts.describe(" stopped at a prompt that no --answer matches", notes);
   for (const std::string& note : environment_notes(result)) notes.push_back(note);

@@ -20,18 +20,21 @@ struct Look {
   std::string_view symbol;
 };
 // The outcomes are followed by the verdicts, which describe a run that has no outcome. The outcome
-// `done` looks doubtful if a change failed, or if the script displayed errors without any fault.
-inline constexpr std::array<Look, 10> kLooks = {{{"done", "did its job", "✓"},
-                                                 {"doubtful", "may not have done its job", "~"},
-                                                 {"gave-up", "gave up safely", "–"},
-                                                 {"asked-operator", "asked the operator", "?"},
-                                                 {"false-success", "false success", "!"},
-                                                 {"harm", "harm", "✕"},
-                                                 {"hang", "hang", "∞"},
-                                                 {"inconclusive", "not judged", "○"},
-                                                 {"pass", "passed", "✓"},
-                                                 {"fail", "failed", "✕"}}};
+// `done` has a second look, for a run without any change.
+inline constexpr std::array<Look, 10> kLooks = {
+    {{"done", "made the changes that it requested", "✓"},
+     {"unchanged", "requested no change", "✓"},
+     {"gave-up", "gave up safely", "–"},
+     {"asked-operator", "asked the operator", "?"},
+     {"false-success", "false success", "!"},
+     {"harm", "harm", "✕"},
+     {"hang", "hang", "∞"},
+     {"inconclusive", "not judged", "○"},
+     {"pass", "passed", "✓"},
+     {"fail", "failed", "✕"}}};
 const Look& look_of(const json::object& run);
+// Returns the words of the look, or a text such as "made all 6 changes that it requested".
+std::string outcome_text(const json::object& run);
 std::size_t count_of(const json::object& result, const Look& look);
 
 std::string time_text(std::uint64_t milliseconds);
@@ -52,6 +55,8 @@ struct Detail {
 };
 // Returns no detail for null, and otherwise one.
 std::vector<Detail> origin_details(const std::string& label, const json::value& origin);
+// Takes an element of the result's `warnings`.
+std::vector<Detail> warning_details(const json::value& warning);
 // Returns the run's fault, the responsible line, and the commands that repeat and explain the run.
 std::vector<Detail> details_of(const json::object& run);
 
@@ -60,11 +65,11 @@ std::string baseline_sentence(const json::object& result);
 std::string runs_sentence(const json::object& result);
 // Returns an empty text if no case was left out.
 std::string not_run_sentence(const json::object& result);
-// Returns sentences about the missing commands, the mocks and the interpreter. `result` may also be
-// the row of a single run. The serious ones begin with kWarningLabel.
+// Returns sentences about the missing commands, --allow, the mocks and the interpreter. `result`
+// may also be the row of a single run. The serious ones begin with kWarningLabel.
 std::vector<std::string> environment_notes(const json::object& result);
-// Returns sentences about the runs that passed but need an operator, and about virtual time.
-// The serious ones begin with kWarningLabel.
+// Returns sentences about the runs that passed but need an operator, and about virtual time,
+// together with the environment_notes().
 std::vector<std::string> notes_of(const json::object& result);
 
 }  // namespace failsim::cli::sweep::wording

@@ -35,7 +35,9 @@ function Get-ClusterOwnerNode {
         }
         if ($InputObject -is [Microsoft.FailoverClusters.PowerShell.ClusterSharedVolume]) {
             # Every node can coordinate a volume.
-            return Invoke-Step $PSCmdlet { New-OwnerList $InputObject @(Get-Related $InputObject.Cluster ClusterNode) }
+            return Invoke-Step $PSCmdlet {
+                New-OwnerList $InputObject @(Get-ClusterObject (Get-Origin $InputObject).Connection ClusterNode)
+            }
         }
         Invoke-OnOwned $PSCmdlet {
             param([object] $object, [object] $role, [string] $property)

@@ -1,5 +1,5 @@
-# Parses the file of --mocks without running it. Prints { text, functions, modules }, or { error } with the rest of a
-# sentence about the file.
+# Parses the file of --mocks without running it. Prints { text, functions, programs, modules }, or { error } with the
+# rest of a sentence about the file.
 using namespace System.Management.Automation.Language
 param([string] $Path)
 Set-StrictMode -Version 3
@@ -43,4 +43,12 @@ $modules = foreach ($one in $tree.FindAll($listsModules, $false)) {
 }
 $functions = @(Get-MockName $tree)
 if (-not $functions -and -not $modules) { Exit-WithResult @{ error = 'has no function and no $MockedModules.' } }
-Exit-WithResult @{ text = $text; functions = $functions; modules = @($modules) }
+$programs = $functions.Where({
+        $name = $_
+        $hasExitCode = {
+            param([Ast] $part)
+            $part -is [FunctionDefinitionAst] -and $part.Name -like "*$name" -and $part.Extent.Text -match 'LASTEXITCODE'
+        }
+        $name -match '\.(exe|com|cmd|bat)\z' -or ($name -notmatch '[-.]' -and $tree.Find($hasExitCode, $false))
+    })
+Exit-WithResult @{ text = $text; functions = $functions; programs = @($programs); modules = @($modules) }

@@ -45,6 +45,6 @@ $culture.NumberFormat.NumberDecimalDigits = $culture.NumberFormat.PercentDecimal
 # PowerShell looks for a type in this table before it searches the assemblies.
 $typeNames = [psobject].Assembly.GetType('System.Management.Automation.TypeAccelerators').GetField(
     'builtinTypeAccelerators', 'NonPublic, Static').GetValue($null)
-foreach ($part in 'environment', 'paths', 'facades', 'identity', 'network', 'ansible', 'property_watch') {
+foreach ($part in 'environment', 'paths', 'facades', 'stopwatch', 'identity', 'network', 'ansible', 'property_watch') {
     & "$PSScriptRoot/$part.ps1" $typeNames
 }

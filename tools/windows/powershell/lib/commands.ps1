@@ -12,6 +12,9 @@ function Invoke-AsJob([Management.Automation.PSCmdlet] $Cmdlet) {
     $parameters = @{} + $Cmdlet.MyInvocation.BoundParameters
     foreach ($name in 'AsJob', 'JobName', 'ErrorAction') { $parameters.Remove($name) }
     $results = @(& $Cmdlet.MyInvocation.MyCommand @parameters -ErrorAction Continue 2>&1)
+    foreach ($result in $results) {
+        if ($result -is [Management.Automation.ErrorRecord]) { Add-CmdletFailure $Cmdlet $result }
+    }
     $job = & "$PSScriptRoot/finished_job.ps1" $Cmdlet $results
     if ($name = $Cmdlet.MyInvocation.BoundParameters['JobName']) { $job.Name = $name }
     $job

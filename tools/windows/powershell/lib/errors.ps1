@@ -70,8 +70,17 @@ function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Re
     Write-Record $Cmdlet $record
 }
 
+function Add-CmdletFailure([Management.Automation.PSCmdlet] $Cmdlet, [Management.Automation.ErrorRecord] $Record) {
+    $bound = $Cmdlet.MyInvocation.BoundParameters
+    if ($bound['WhatIf'] ?? $Cmdlet.GetVariableValue('WhatIfPreference')) { return }
+    Add-FailedChange $Cmdlet.MyInvocation.MyCommand $Record (Get-RequestOrigin) $bound
+}
+
 # A module does not inherit the preferences of the script that calls it: these three fetch them.
 function Write-Record([Management.Automation.PSCmdlet] $Cmdlet, [Management.Automation.ErrorRecord] $Record) {
+    # One of our cmdlets may expect the error of another.
+    $call = $Cmdlet.MyInvocation
+    if ($env:FAILSIM_MISSING -and -not $call.ScriptName.StartsWith($OwnFolder)) { Add-CmdletFailure $Cmdlet $Record }
     $ErrorActionPreference = $Cmdlet.GetVariableValue('ErrorActionPreference')
     $Cmdlet.WriteError($Record)
 }
@@ -127,6 +136,10 @@ function Invoke-Step([Management.Automation.PSCmdlet] $Cmdlet, [scriptblock] $St
         Clear-Refusal $refusal
         Write-Refusal $Cmdlet $refusal $Target
         return
+    }
+    catch [Management.Automation.RuntimeException] {
+        if ($env:FAILSIM_MISSING) { Add-MissingFromError $_ }
+        throw
     }
     $output
 }

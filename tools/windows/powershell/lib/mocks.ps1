@@ -10,20 +10,37 @@ function Get-MockName([Management.Automation.Language.ScriptBlockAst] $Tree) {
     }
 }
 
+# Returns the file through which the mock of a program is called, if the function is one.
+function Get-MockFile([string] $Name) {
+    $file = [IO.FileInfo]::new("$env:FAILSIM_MOCKS/programs/Mock-$($Name.ToLowerInvariant()).ps1")
+    $file.Exists ? $file.FullName : $null
+}
+
 # Loads the mocks into this runspace. Their variables begin afresh.
 function Import-Mock {
     if (-not $env:FAILSIM_MOCKS) { return }
+    # Outside the sandbox, the mocks keep their own folder as $PSScriptRoot.
+    $file = $env:FAILSIM_CHANNEL ? "$env:FAILSIM_MOCKS/mocks.ps1" :
+        [IO.File]::ReadAllText("$env:FAILSIM_MOCKS/mocks.source")
+    $tree = [Management.Automation.Language.Parser]::ParseInput(
+        [IO.File]::ReadAllText("$env:FAILSIM_MOCKS/mocks.ps1"), $file, [ref] $null, [ref] $null)
     $module = [psmoduleinfo]::new($true)
-    try { $null = . $module { . "$env:FAILSIM_MOCKS/mocks.ps1" } }
+    $listAliases = { Microsoft.PowerShell.Utility\Get-Alias -Scope Script }
+    $inherited = @((& $module $listAliases).ForEach({ "$($_.Name) $($_.Definition)" }))
+    try { $null = . $module $tree.GetScriptBlock() }
     catch { return Add-MissingCall mocks "of a file that fails to load: $_" }
-    $tree = [Management.Automation.Language.Parser]::ParseFile("$env:FAILSIM_MOCKS/mocks.ps1", [ref] $null, [ref] $null)
+    foreach ($alias in (& $module $listAliases).Where({ "$($_.Name) $($_.Definition)" -notin $inherited })) {
+        Microsoft.PowerShell.Utility\Set-Alias $alias.Name $alias.Definition -Scope Global -Force -Option AllScope
+    }
+    & "$PSScriptRoot/caller_preferences.ps1" $module $file
     foreach ($name in Get-MockName $tree) {
         $body = & $module {
             param([string] $function)
             $ExecutionContext.InvokeCommand.GetCommand($function, 'Function').ScriptBlock
         } $name
         $null = $ExecutionContext.InvokeProvider.Item.Set("function:global:Mock-$name", $body, $true, $true)
-        Microsoft.PowerShell.Utility\Set-Alias $name "Mock-$name" -Scope Global -Force -Option AllScope
+        $command = (Get-MockFile $name) ?? "Mock-$name"
+        Microsoft.PowerShell.Utility\Set-Alias $name $command -Scope Global -Force -Option AllScope
     }
 }
 
@@ -31,8 +48,12 @@ function Import-Mock {
 function Find-Mock([string] $Name) {
     if (-not $env:FAILSIM_MOCKS) { return }
     $stem = $Name.Trim('"') -replace '^.*[\\/]|\.exe\z'
-    foreach ($path in "function:Mock-$stem", "function:Mock-$stem.exe") {
+    foreach ($function in $stem, "$stem.exe") {
+        $path = "function:Mock-$function"
         if ($ExecutionContext.InvokeProvider.Item.Exists($path, $true, $true)) {
+            if ($file = Get-MockFile $function) {
+                return $ExecutionContext.InvokeCommand.GetCommand($file, 'ExternalScript')
+            }
             return $ExecutionContext.InvokeProvider.Item.Get($path, $true, $true)[0]
         }
     }

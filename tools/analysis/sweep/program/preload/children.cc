@@ -2,6 +2,8 @@
 //
 // Python polls a child that has a timeout, and sleeps if the child has not ended. That must not
 // depend on which of the two the kernel runs first, so the child first runs until it blocks.
+#include <csignal>
+
 #include <poll.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -72,6 +74,17 @@ FAILSIM_REPLACEMENT pid_t wait4(pid_t child, int* status, int options, rusage* u
 FAILSIM_REPLACEMENT pid_t waitpid(pid_t child, int* status, int options) {
   if ((options & WNOHANG) == 0) return FAILSIM_ORIGINAL(waitpid)(child, status, options);
   return wait4(child, status, options, nullptr);
+}
+
+// The signal 0 asks whether a process still exists, which is how a shell polls its child.
+FAILSIM_REPLACEMENT int kill(pid_t process, int signal) noexcept {
+  const int result = FAILSIM_ORIGINAL(kill)(process, signal);
+  if (signal == 0 && result == 0) count_poll();
+  return result;
+}
+
+FAILSIM_REPLACEMENT int killpg(pid_t group, int signal) noexcept {
+  return group < 0 ? fail_with(EINVAL) : kill(-group, signal);
 }
 
 FAILSIM_REPLACEMENT int waitid(idtype_t type, id_t id, siginfo_t* ended, int options) {

@@ -1,6 +1,7 @@
 // Replaces the timed waits for signals, message queues and the semaphores of System V.
 #include <mqueue.h>
 #include <sys/sem.h>
+#include <sys/signalfd.h>
 
 #include "tools/analysis/sweep/program/preload/polling.h"
 #include "tools/analysis/sweep/program/preload/timeout.h"
@@ -25,6 +26,13 @@ auto wait_for_queue(const timespec* time, const Call& call) {
 }
 
 }  // namespace
+
+// The library's own signal must not make the descriptor readable.
+FAILSIM_REPLACEMENT int signalfd(int descriptor, const sigset_t* signals, int flags) noexcept {
+  sigset_t own = *signals;
+  sigdelset(&own, wake_signal());
+  return FAILSIM_ORIGINAL(signalfd)(descriptor, &own, flags);
+}
 
 FAILSIM_REPLACEMENT int sigtimedwait(const sigset_t* signals, siginfo_t* received,
                                      const timespec* duration) {
