@@ -377,7 +377,7 @@ TEST_F(DeepSweepChecks, ApplyTheUsersChecksOnceALastingFaultIsHealed) {
 TEST_F(DeepSweepChecks, FindBugsInBackups) {
   expect_found({
       {"HidesAFailedCleanUp", "2:refused",
-       "f vm shutdown web; f vm start web || [true#f vm start web]", "false-success state", "done"},
+       "f vm shutdown web; f vm start web || [true#f vm start web]", "false-success off", "done"},
       {"CopiesARunningVm", "1:refused",
        "f vm shutdown web [|| true#]; f checkpoint create web --name cold; f vm start web || true",
        "false-success never stopped", "gave-up"},

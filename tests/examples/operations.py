@@ -253,7 +253,9 @@ def errors_of(operation: str, route: tuple[str, str], clients: list[str]) -> Ite
             is_found = any(problem.startswith('"') for problem in run["problems"])
             if run["outcome"] is None or (not was_made(run) and not is_found):
                 yield f"{operation} by {client} is ignored, {run['case']}: {run['outcome']} {run['problems']}"
-            if was_made(run) and run["kind"] == "answer-lost" and run["verdict"] != "pass":
+            # A case must not exit earlier than its baseline, however.
+            is_early = all("not yet" in problem for problem in run["problems"])
+            if was_made(run) and run["kind"] == "answer-lost" and not is_early:
                 yield f"{operation} by {client} was made, {run['case']}: {run['problems']}"
         for run in careful:
             if run["verdict"] != "pass" or (run["kind"] in ("refused", "migration-fails") and run["outcome"] != "done"):

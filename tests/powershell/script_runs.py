@@ -179,7 +179,7 @@ class Quick(ScriptTest):
 
     def test_unhandled_errors_are_no_proof_of_a_job(self):
         broken = "Get-ClusterNode | Out-Null; Suspend-ClusterNode $nodes[0]"
-        self.assertIn("may not have done its job", self.failsim("run", broken).stdout)
+        self.assertEqual(self.result("run", broken)["check"], "failed calls")
         (run,) = self.result("fault sweep", broken, "--only", "start:quorum-lost")["runs"]
         self.assertEqual((run["verdict"], run["check"]), ("inconclusive", "failed calls"))
         move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV01"
@@ -188,7 +188,57 @@ class Quick(ScriptTest):
         # This cmdlet fails before it sends a change, because the failover has moved the VM already.
         unsent = "Move-VM web -ComputerName HV02 -DestinationHost HV03"
         summary = self.failsim("fault sweep", unsent, "--only", "start/HV02:node-dead").stdout
-        self.assertIn("1  may not have done its job", summary)
+        self.assertIn("1  false success", summary)
+
+    def test_cmdlet_that_fails_before_its_request_counts(self):
+        script = """Get-ClusterNode | Out-Null
+            $null = Stop-VM web -AsJob | Wait-Job
+            Start-ClusterGroup nosuch -ErrorAction Ignore
+            try { Move-ClusterGroup web -Wait soon } catch { }
+            Remove-VM web -ComputerName HV01 -Force -ErrorAction Ignore
+            Remove-VM absent -ComputerName HV01 -Force -ErrorAction Ignore
+            Resume-ClusterNode HV01 -ErrorAction Ignore
+            Stop-ClusterGroup nosuch -WhatIf -ErrorAction Ignore
+            try { Save-VM sql -ComputerName HV01 -ErrorAction Stop } catch { Get-ClusterGroup sql | Get-VM | Save-VM }"""
+        run = self.result("run", script)
+        self.assertCountEqual([problem.split('"')[1] for problem in run["problems"]],
+                              ["Stop-VM web", "Start-ClusterGroup nosuch", "Move-ClusterGroup", "Remove-VM web"], run)
+        self.assertEqual((run["outcome"], run["origin"]["line"]), ("false-success", 2))
+
+    def test_whatever_failsim_cannot_answer_is_in_doubt_unless_it_is_allowed(self):
+        script = r"""$null = (Get-CimInstance Win32_Service -ComputerName HV01 -Filter "Name='ClusSvc'").ProcessId
+            try { [Vendor.Firmware]::Flash() } catch { }
+            $null = Start-ClusterGroup web -ChooseBestNode
+            $null = Test-Path HKLM:\SOFTWARE\Vendor
+            $null = Get-ClusterSharedVolume | Get-ClusterOwnerNode -ErrorAction Stop"""
+        lacking = ["parameter Start-ClusterGroup -ChooseBestNode", "property Win32_Service.ProcessId",
+                   "type Vendor.Firmware"]
+        run = self.result("run", script)
+        self.assertEqual((run["verdict"], run["missing_commands"]), ("inconclusive", lacking), run)
+        run = self.result("run", script, *(word for name in lacking for word in ("--allow", name)))
+        self.assertEqual((run["verdict"], len(run["allowed"])), ("pass", 3), run)
+
+    def test_mocks_and_stopwatch_behave_like_the_real_ones(self):
+        mocks = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (mocks / "version.txt").write_text("1.2")
+        (mocks / "mocks.ps1").write_text(r"""$MockedModules = 'Vendor'
+            function Get-Firmware { Get-Content "$PSScriptRoot\version.txt"; Write-Verbose 'said' }
+            function Get-ClusterNode { FailoverClusters\Get-ClusterNode @args }
+            function flash.exe { if ($args) { $global:LASTEXITCODE = $args[0] } }
+            Set-Alias gfw Get-Firmware""")
+        script = r"""Import-Module Vendor -RequiredVersion 2.2.1.5 -ErrorAction Stop
+            gfw
+            flash.exe 3; "$? $LASTEXITCODE"
+            & C:\Tools\flash.exe; "$? $LASTEXITCODE"
+            & { $VerbosePreference = 'Continue'; (Get-Firmware 4>&1).Count }
+            & { $ErrorActionPreference = 'Stop'; try { Get-ClusterNode nosuch; 'went on' } catch { 'stopped' } }
+            $watch, $stamp = [Diagnostics.Stopwatch]::StartNew(), [Diagnostics.Stopwatch]::GetTimestamp()
+            Start-Sleep 100
+            [int] ($watch.ElapsedTicks / 1e7), [int] ($watch.ElapsedTicks / [Diagnostics.Stopwatch]::Frequency),
+                [int] [Diagnostics.Stopwatch]::GetElapsedTime($stamp).TotalSeconds,
+                ((New-Object System.Diagnostics.Stopwatch) -is [Diagnostics.Stopwatch]) -join ' '"""
+        run = self.result("run", script, "--mocks", str(mocks / "mocks.ps1"))
+        self.assertEqual(run["output"].splitlines(), ["1.2", "False 3", "True 0", "2", "stopped", "100 100 100 True"])
 
     def test_updating_run_outlasts_the_restarts_of_windows(self):
         script = "(Invoke-CauRun -Force -MaxRetriesPerNode 0 -ErrorAction Stop).Status -join ' '"
@@ -232,10 +282,10 @@ class Deep(ScriptTest):
         self.assertEqual([(run["verdict"], run["outcome"]) for run in runs], [("fail", "harm"), ("inconclusive", None)])
         script = "Add-ClusterGroup a -ErrorAction Stop; Send-Alert"
         (run,) = self.result("fault sweep", script, "--only", "1:refused")["runs"]
-        self.assertEqual(run["problems"], ["the baseline called what failsim lacks: cmdlet Send-Alert"])
+        self.assertEqual(run["problems"], ["without any fault, the script used what failsim lacks: cmdlet Send-Alert"])
         ended = self.failsim("fault sweep", "$ErrorActionPreference = 'Stop'; Send-Alert")
         self.assertEqual(ended.returncode, 3)
-        self.assertIn("the script called what failsim lacks: cmdlet Send-Alert", ended.stderr)
+        self.assertIn("the script used what failsim lacks: cmdlet Send-Alert", ended.stderr)
         self.assertIn("add --mocks FILE", ended.stdout)
 
     def test_changed_mocks_need_a_new_baseline(self):

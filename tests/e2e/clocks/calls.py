@@ -45,6 +45,15 @@ class Calls(unittest.TestCase):
         with takes(0.005):
             libc.pthread_cond_timedwait(condition, mutex, deadline(time.CLOCK_REALTIME, 0.005))
 
+    def test_a_signalfd_for_all_signals_stays_unreadable(self):
+        self.block_all_signals()
+        signals = ctypes.create_string_buffer(128)
+        libc.sigfillset(signals)
+        descriptor = libc.signalfd(-1, signals, 0)
+        self.addCleanup(os.close, descriptor)
+        with takes(3):
+            self.assertEqual(select.select([descriptor], [], [], 3)[0], [])
+
     def test_relative_futex(self):
         word = ctypes.byref(ctypes.c_int(0))
         with takes(6):

@@ -45,6 +45,8 @@ takes 15 read -rt 15 < <(sleep 1000)
 takes 4 read -rt 15 < <(sleep 4 && echo line)
 
 for ((end = SECONDS + 30; SECONDS < end;)); do :; done
+sleep 20 &
+while kill -0 $! 2>/dev/null; do :; done
 end=$(($(date +%s) + 2))
 until (($(date +%s) >= end)); do :; done
 echo 'All waits are right.'

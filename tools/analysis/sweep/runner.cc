@@ -74,7 +74,8 @@ Runner::Runner(const Options& options, const ClusterDirectory& directory, const 
 
 void Runner::run(const RunPlan& plan, Run& run) {
   reset_to_snapshot(client_, kSnapshot);
-  if (!start_) start_ = read_end_state(client_);
+  if (!start_)
+    start_ = end_state_of(evidence_now(client_)->state, read_computer_records(directory()));
   if (plan.delay.count() != 0) client_.clock().sleep(plan.delay);
   execute(plan, false, run);
 }
@@ -172,7 +173,8 @@ void Runner::observe(Run& run, std::uint64_t since) {
   run.in_progress = wait_until_idle();
   run.evidence = evidence_now(client_);
   run.events = events_of_run(run.evidence->state, since);
-  observe_end_state(client_, run);
+  if (run.evidence->condition == incident::Condition::kRunning)
+    run.end = end_state_of(run.evidence->state, read_computer_records(directory()));
 }
 
 }  // namespace failsim::cli::sweep

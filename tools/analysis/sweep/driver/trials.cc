@@ -44,6 +44,59 @@ RunPlan prepared_plan(RunPlan plan, const Preparation& preparation) {
   return plan;
 }
 
+// Throws a Failure unless this run without faults can serve as a baseline.
+void check_baseline(const Run& run, const std::vector<std::string>& allowed) {
+  const Judgement judgement = judge(run, allowed);
+  const std::optional<Problem>& doubt = judgement.doubt;
+  // A missing command is the likely cause of whatever else is wrong.
+  const auto refuse = [&doubt](Code code, const std::string& message, const std::string& next) {
+    if (!doubt || doubt->check != kMissingCommandCheck) fail(code, message, next);
+    throw Failure{{code, "The result is inconclusive, because " + doubt->text + ". " + message,
+                   "Give it stand-ins with --mocks."},
+                  kExitOfInconclusiveRun};
+  };
+  const ProgramEnd& end = run.program;
+  const std::string even = "Even without a fault, ";
+  if (end.exit.value_or(0) != 0) {
+    const std::string last = last_line_of(end.output);
+    refuse(Code::kInvalidState,
+           even + "the " + run.noun + " exits with " + std::to_string(*end.exit) +
+               (last.empty() ? "." : ": " + last),
+           "");
+  }
+  // A script may end by restarting its own computer.
+  if (!end.exit && end.stopped != StopReason::kComputerOff) {
+    refuse(end.stopped == StopReason::kTimeLimit ? Code::kTimeout : Code::kInvalidState,
+           even + "the " + run.noun + " " + ending_text(end) + ".",
+           end.stopped == StopReason::kTimeLimit ? "If it needs more time, raise --timeout."
+           : end.stopped == StopReason::kPrompt  ? "Give the answer with --answer."
+                                                 : "");
+  }
+  if (run.requests == 0) {
+    refuse(
+        Code::kInvalidState, "The " + run.noun + " never sent a request to the cluster.",
+        run.noun == "script"
+            ? "If it only defines a function, sweep a script that calls it."
+            : "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
+              "--winrm.");
+  }
+  if (run.changes.size() > kMostChanges) {
+    refuse(Code::kInvalidState,
+           "The " + run.noun + " asks for more than " + std::to_string(kMostChanges) + " changes.",
+           "Sweep it on a smaller cluster.");
+  }
+  if (!run.end || !run.in_progress.empty()) {
+    refuse(Code::kInvalidState,
+           even + "the cluster does not become idle after the " + run.noun + ": " +
+               (run.end ? run.in_progress : "it has no quorum") + ".",
+           run.end ? "If it needs more time, raise --time-limit." : "");
+  }
+  if (judgement.problems.empty() || doubt) return;
+  const Problem& worst = judgement.problems.front();
+  refuse(Code::kInvalidState, even + worst.text + ".",
+         "If that is intended, add --allow " + shell_word(allowance_for(worst)) + ".");
+}
+
 // Any program may end with the error of a read that has failed. That does not make it a monitor
 // whose callers rely on its exit code, unless the code is Nagios' CRITICAL or UNKNOWN.
 bool has_chosen_exit_code(const Run& run) {

@@ -12,6 +12,8 @@
 
 namespace failsim::cli::sweep {
 
+inline constexpr int kExitOfInconclusiveRun = 3;
+
 // Throws a usage error unless the text has the form of a case, with known kinds of faults.
 void check_case_name(const std::string& typed);
 

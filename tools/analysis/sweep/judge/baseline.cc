@@ -53,8 +53,8 @@ void learn_conduct(const RunHistory& history, Baseline& baseline) {
     baseline.complaints.insert(without_times(line));
 }
 
-void learn_milestones(const RunHistory& first, const RunHistory& second, Baseline& baseline) {
-  const Ledger ledger = ledger_of(first);
+void learn_milestones(const RunHistory& first, const Ledger& ledger, const RunHistory& second,
+                      Baseline& baseline) {
   for (const Change& one : ledger) {
     if (one.end == Change::End::kNotNeeded) baseline.needless.insert(one.request().name);
   }
@@ -66,21 +66,31 @@ void learn_milestones(const RunHistory& first, const RunHistory& second, Baselin
   }
 }
 
-void learn_states(const RunHistory& first, const EndState& again, Baseline& baseline) {
+void learn_states(const RunHistory& first, const Ledger& ledger, const EndState& again,
+                  Baseline& baseline) {
   const EndState& end = *first.run.end;
   for (const auto& [node, state] : end.nodes) {
     if (again.nodes.contains(node))
       baseline.nodes[node] = again.nodes.at(node) == state ? state : "";
   }
-  const std::map<std::string, RequestedMove> moves = requested_moves(first, ledger_of(first));
+  // The cluster chooses the nodes for a drain, and may choose others after a fault.
+  std::map<std::string, const Change*> moves;
+  for (const Change& one : ledger) {
+    if (one.is(Verb::kMove, "") && one.end == Change::End::kMade) moves[one.subject] = &one;
+  }
+  for (const incident::Record* event : first.events) {
+    const auto move = moves.find(event->object());
+    if (move != moves.end() && first.time_of(*event) > move->second->ended_ns &&
+        !owner_in(*event).empty() && !move->second->sent->intent.names(owner_in(*event)))
+      moves.erase(move);
+  }
   for (const auto& [name, role] : end.roles) {
     if (!again.roles.contains(name)) continue;
     const Role& other = again.roles.at(name);
-    // The cluster chooses the nodes for a drain, and may choose others after a fault.
-    const bool is_moved = moves.contains(name) && moves.at(name).is_last;
+    const bool is_moved = moves.contains(name);
     baseline.roles[name] = {role.state == other.state ? role.state : "",
                             is_moved ? role.owner : ""};
-    if (is_moved && role.owner == other.owner && moves.at(name).sent->intent.names(role.owner))
+    if (is_moved && role.owner == other.owner && moves.at(name)->sent->intent.names(role.owner))
       baseline.placed_roles.insert(name);
     if (!role.state.empty() && end.nodes.contains(role.owner) &&
         end.nodes.at(role.owner) != "Paused")
@@ -142,58 +152,6 @@ void warn_of_leftovers(const RunHistory& history, Baseline& baseline) {
 }  // namespace
 }  // namespace checks
 
-void check_baseline(const Run& run, const std::vector<std::string>& allowed) {
-  const Judgement judgement = judge(run, allowed);
-  const std::optional<Problem>& doubt = judgement.doubt;
-  // A missing command is the likely cause of whatever else is wrong.
-  const auto refuse = [&doubt](Code code, const std::string& message, const std::string& next) {
-    if (!doubt || doubt->check != kMissingCommandCheck) fail(code, message, next);
-    throw Failure{{code, "The result is inconclusive, because " + doubt->text + ". " + message,
-                   "Give it stand-ins with --mocks."},
-                  kExitOfInconclusiveRun};
-  };
-  const ProgramEnd& end = run.program;
-  const std::string even = "Even without a fault, ";
-  if (end.exit.value_or(0) != 0) {
-    const std::string last = last_line_of(end.output);
-    refuse(Code::kInvalidState,
-           even + "the " + run.noun + " exits with " + std::to_string(*end.exit) +
-               (last.empty() ? "." : ": " + last),
-           "");
-  }
-  // A script may end by restarting its own computer.
-  if (!end.exit && end.stopped != StopReason::kComputerOff) {
-    refuse(end.stopped == StopReason::kTimeLimit ? Code::kTimeout : Code::kInvalidState,
-           even + "the " + run.noun + " " + ending_text(end) + ".",
-           end.stopped == StopReason::kTimeLimit ? "If it needs more time, raise --timeout."
-           : end.stopped == StopReason::kPrompt  ? "Give the answer with --answer."
-                                                 : "");
-  }
-  if (run.requests == 0) {
-    refuse(
-        Code::kInvalidState, "The " + run.noun + " never sent a request to the cluster.",
-        run.noun == "script"
-            ? "If it only defines a function, sweep a script that calls it."
-            : "It finds the cluster through FAILSIM_CLUSTER or FAILSIM_URLS. A WinRM client needs "
-              "--winrm.");
-  }
-  if (run.changes.size() > kMostChanges) {
-    refuse(Code::kInvalidState,
-           "The " + run.noun + " asks for more than " + std::to_string(kMostChanges) + " changes.",
-           "Sweep it on a smaller cluster.");
-  }
-  if (!run.end || !run.in_progress.empty()) {
-    refuse(Code::kInvalidState,
-           even + "the cluster does not become idle after the " + run.noun + ": " +
-               (run.end ? run.in_progress : "it has no quorum") + ".",
-           run.end ? "If it needs more time, raise --time-limit." : "");
-  }
-  if (judgement.problems.empty() || doubt) return;
-  const Problem& worst = judgement.problems.front();
-  refuse(Code::kInvalidState, even + worst.text + ".",
-         "If that is intended, add --allow " + shell_word(allowance_for(worst)) + ".");
-}
-
 Baseline baseline_of(const Run& first, const Run& second, const std::vector<std::string>& allowed) {
   checks::require_same_changes(first, second);
   const checks::RunHistory one(first);
@@ -206,14 +164,16 @@ Baseline baseline_of(const Run& first, const Run& second, const std::vector<std:
     if (judgement.doubt) baseline.doubts = {*judgement.doubt};
     baseline.allowed = judgement.allowed;
   }
+  for (Problem& doubt : baseline.doubts) doubt.text.insert(0, "without any fault, ");
   if (baseline.is_monitor) {
     baseline.output = checks::output_pattern(first.program.output, second.program.output);
     baseline.watched = monitor_scope_of(first).watched;
   }
   checks::learn_conduct(one, baseline);
   checks::learn_conduct(other, baseline);
-  checks::learn_milestones(one, other, baseline);
-  checks::learn_states(one, *second.end, baseline);
+  const checks::Ledger ledger = ledger_of(one);
+  checks::learn_milestones(one, ledger, other, baseline);
+  checks::learn_states(one, ledger, *second.end, baseline);
   checks::learn_differences(first, second, baseline);
   checks::forget_lasting_requests(baseline);
   checks::warn_of_leftovers(one, baseline);

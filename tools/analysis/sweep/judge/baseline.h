@@ -41,9 +41,6 @@ struct Baseline {
   ClusterParts watched = 0;          // A monitor must show the faults of these parts.
 };
 
-// Throws a Failure unless this run without faults can serve as a baseline. `allowed` has the names
-// of --allow.
-void check_baseline(const Run& run, const std::vector<std::string>& allowed);
 // Takes two runs without faults. Whatever differs between them is never compared. Throws a Failure
 // if they asked for different changes.
 Baseline baseline_of(const Run& first, const Run& second, const std::vector<std::string>& allowed);

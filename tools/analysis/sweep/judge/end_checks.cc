@@ -30,8 +30,7 @@ class EndCheck {
         is_repeated_(is_repeated),
         is_healed_(is_repeated && !run_.other_copy),
         found_(differences_between(run_.start, end_)),
-        milestones_(milestones_in(history, ledger)),
-        moves_(requested_moves(history, ledger)) {}
+        milestones_(milestones_in(history, ledger)) {}
 
   Shortfall run() {
     for (const auto& [node, state] : baseline_.nodes) check_node(node, state);
@@ -132,71 +131,26 @@ class EndCheck {
     return is_lost(topic.object) || history_.struck_roles.contains(topic.object);
   }
 
-  // Returns true if the baseline does nothing but clean up from the struck request until it
-  // restores this topic. A read belongs to the change that follows it.
-  bool is_in_clean_up(const Request& struck, const Topic& topic) const {
-    const std::vector<Intent>& changes = baseline_.changes;
-    auto next = std::ranges::find(changes, struck.name, &Intent::name);
-    if (next == changes.end()) {
-      const Sent* before = history_.last_sent({}, struck.time_ns);
-      if (before == nullptr) return false;
-      next = std::ranges::find(changes, before->intent.name, &Intent::name);
-      if (next == changes.end()) return true;  // The fault struck the handling of an earlier error.
-      ++next;
-    }
-    for (; next != changes.end(); ++next) {
-      if (next->is_about(topic)) return true;
-      if (!next->may_restore()) return false;
-    }
-    return false;
-  }
-
-  bool has_prevented_clean_up(const PerformedFault& fault, const Topic& topic) const {
-    if (fault.effect == FaultEffect::kInterrupts) return run_.program.exit != 0;
-    if (fault.effect == FaultEffect::kHindersWork) return false;
-    const Request* struck = history_.struck_by(fault);
-    if (struck == nullptr || fault.effect == FaultEffect::kKeepsNodeDown) return false;
-    // The program was told that its change had failed, so it saw nothing to undo.
-    const Sent* change = history_.last_accepted(topic);
-    if (change != nullptr && change == history_.last_sent({}, struck->time_ns) &&
-        (struck == change->request || struck->operation == "getTask" ||
-         is_same_statement(struck->origin, change->request->origin)))
-      return true;
-    return is_in_clean_up(*struck, topic);
-  }
-
-  bool could_not_restore(const Topic& topic) const {
-    if (!run_.program.exit || (run_.other_copy && !run_.other_copy->exit)) return true;
-    if (history_.has_fault_taken_quorum || is_held_down(topic.object) || has_died(topic.object) ||
-        history_.struck_roles.contains(topic.object))
-      return true;
+  // A missing clean-up is harm, unless the fault has lasted or has stopped the program.
+  void left_changed(const Topic& topic, std::string check, const std::string& text) {
     const Sent* last = history_.last_sent(topic);
     // The start of a VM can be accepted, and fail later.
-    if (last != nullptr &&
-        (last->was_refused() || last->request->status == 0 || last->intent.verb == Verb::kStart))
-      return true;
-    return std::ranges::any_of(run_.faults, [&](const PerformedFault& fault) {
-      return has_prevented_clean_up(fault, topic);
-    });
-  }
-
-  // If only one request went wrong, the cluster would have allowed a second attempt.
-  void not_restored(const Topic& topic, std::string check, std::string text) {
-    const bool could_retry = run_.program.exit.value_or(0) != 0 && run_.faults.size() == 1 &&
+    const bool has_tried = last != nullptr && (last->was_refused() || last->request->status == 0 ||
+                                               last->intent.verb == Verb::kStart);
+    const bool could_retry = run_.program.exit != 0 && run_.faults.size() == 1 &&
                              !run_.faults.front().has_struck_retry &&
                              (history_.has_fault(FaultEffect::kFailsRequest) ||
                               history_.has_fault(FaultEffect::kHidesAnswer));
-    undone(topic, std::move(check), std::move(text));
-    if (!could_retry) return;
-    Problem& problem = result_.harm.emplace_back(std::move(result_.undone.back()));
-    result_.undone.pop_back();
-    problem.check = "not retried";
-    problem.text += ", because the " + run_.noun + " gave up after one failed request";
-  }
-
-  void left_changed(const Topic& topic, std::string check, std::string text) {
-    if (could_not_restore(topic)) return not_restored(topic, std::move(check), std::move(text));
-    harm(topic, std::move(check), std::move(text));
+    const bool is_stopped =
+        !run_.program.exit || (run_.other_copy && !run_.other_copy->exit) ||
+        (history_.has_fault(FaultEffect::kInterrupts) && run_.program.exit != 0);
+    if (is_stopped || (has_tried && !could_retry) || run_.faults.size() > 1 ||
+        history_.has_fault_taken_quorum || is_held_down(topic.object) || has_died(topic.object) ||
+        history_.struck_roles.contains(topic.object))
+      return undone(topic, std::move(check), text);
+    if (!has_tried) return harm(topic, std::move(check), text);
+    result_.harm.push_back(problem_at(
+        last, "not retried", text + ", because the " + run_.noun + " gave up after one attempt"));
   }
 
   std::ptrdiff_t requests_in_baseline(const Topic& topic) const {
@@ -228,20 +182,15 @@ class EndCheck {
     const Topic power = power_of(name);
     const bool is_struck = history_.struck_roles.contains(power.object) || is_held_down(role.owner);
     const Role first = run_.start.roles.contains(name) ? run_.start.roles.at(name) : Role();
-    if (wanted.state.empty() || role.state == wanted.state) {
-      if (!is_struck) check_owner(name, first.owner, wanted.owner, role.owner);
-      return;
-    }
+    if (wanted.state.empty() || role.state == wanted.state)
+      return is_struck ? void() : check_owner(name, first.owner, wanted.owner, role.owner);
     const Sent* last = history_.last_sent(power);
     const bool has_asked = last != nullptr && !last->was_refused() &&
                            last->intent.may_restore() == is_serving(wanted.state);
     if (is_struck && (last == nullptr || has_asked)) return;
-    const std::string text = role_text(name) + " is " + role.state;
-    const std::string difference = text + " instead of " + wanted.state;
-    if (!is_serving(first.state) || !is_serving(wanted.state))
-      return undone(power, "state", difference);
-    if (could_not_restore(power)) return not_restored(power, "state", difference);
-    harm(power, "off", text + ", which the fault does not explain");
+    const std::string text = role_text(name) + " is " + role.state + " instead of " + wanted.state;
+    if (!is_serving(first.state) || !is_serving(wanted.state)) return undone(power, "state", text);
+    left_changed(power, "off", text);
   }
 
   void check_owner(const std::string& name, const std::string& first, const std::string& wanted,
@@ -252,25 +201,25 @@ class EndCheck {
       return undone(about_node(Verb::kPause, at_end), "undrained",
                     role_text(name) + " is still on the paused node " + at_end);
     }
-    // After a fault, the cluster may move a role on from where the program has put it.
-    const bool is_moved_on = history_.is_disturbed() && moves_.contains(name);
-    const std::string& owner = is_moved_on ? moves_.at(name).owner : at_end;
-    if (wanted.empty() || owner == wanted) return;
+    // After a fault, the program may choose other targets, and the cluster may move a role on.
     const Topic move = move_of(name);
     const Sent* last = history_.last_sent(move);
-    if (last == nullptr && history_.is_disturbed()) return;
-    // After an error, or in a second run, the program may choose another target or another role.
-    const bool has_chosen = last != nullptr && last->intent.names(owner) &&
+    if (wanted.empty() ||
+        (history_.is_disturbed() &&
+         (last == nullptr || milestones_.contains(role_text(name) + " was never moved"))))
+      return;
+    // After an error, or in a second run, it may choose another target or another role.
+    const bool has_chosen = last != nullptr && last->intent.names(at_end) &&
                             (history_.is_disturbed() ||
                              requests_in_baseline(move) <=
                                  std::ranges::count_if(history_.sent, [&move](const Sent& one) {
                                    return one.intent.is_about(move);
                                  }));
-    const bool is_wrong = owner == first ? !has_done_as_many(move)
-                                         : baseline_.placed_roles.contains(name) &&
-                                               !history_.lost_nodes.contains(wanted);
+    const bool is_wrong = at_end == first ? !has_done_as_many(move)
+                                          : baseline_.placed_roles.contains(name) &&
+                                                !history_.lost_nodes.contains(wanted);
     if (is_wrong && !has_chosen)
-      undone(move, "owner", role_text(name) + " is on " + owner + " instead of " + wanted);
+      undone(move, "owner", role_text(name) + " is on " + at_end + " instead of " + wanted);
   }
 
   bool is_compared(const std::string& key, const Difference& one) const {
@@ -452,7 +401,6 @@ class EndCheck {
   const bool is_healed_;  // The last run has had a cluster without faults.
   const Differences found_;
   const Milestones milestones_;
-  const std::map<std::string, RequestedMove> moves_;
   std::map<Topic, std::ptrdiff_t> balances_;
   std::set<Topic> reported_;
   Shortfall result_;

@@ -3,8 +3,6 @@
 #include <utility>
 
 #include "tools/analysis/sweep/judge/differences.h"
-#include "tools/analysis/sweep/run.h"
-#include "tools/backend/operations/cluster_evidence.h"
 
 namespace failsim::cli::sweep {
 
@@ -24,16 +22,6 @@ EndState end_state_of(const ClusterState& cluster, ComputerRecords records) {
     }
   }
   return state;
-}
-
-EndState read_end_state(const Client& client) {
-  return end_state_of(cluster_evidence(client.directory()).state,
-                      read_computer_records(client.directory()));
-}
-
-void observe_end_state(const Client& client, Run& run) {
-  if (run.evidence->condition == incident::Condition::kRunning)
-    run.end = end_state_of(run.evidence->state, read_computer_records(client.directory()));
 }
 
 }  // namespace failsim::cli::sweep

@@ -5,12 +5,9 @@
 #include <string>
 
 #include "cluster/state/cluster_state.h"
-#include "tools/backend/client/client.h"
 #include "tools/backend/computer_records.h"
 
 namespace failsim::cli::sweep {
-
-struct Run;
 
 // Any object that a node owns and that can move by itself, such as a VM, a group or a volume.
 struct Role {
@@ -32,8 +29,5 @@ struct EndState {
 };
 
 EndState end_state_of(const ClusterState& cluster, ComputerRecords records);
-EndState read_end_state(const Client& client);
-// Sets the end of the run from its evidence, unless the cluster has no quorum.
-void observe_end_state(const Client& client, Run& run);
 
 }  // namespace failsim::cli::sweep

@@ -12,7 +12,6 @@
 
 namespace failsim::cli::sweep {
 
-inline constexpr int kExitOfInconclusiveRun = 3;
 inline constexpr const char* kMissingCommandCheck = "missing command";
 
 enum class Outcome : std::uint8_t { kDone, kGaveUp, kAskedOperator, kFalseSuccess, kHarm, kHang };

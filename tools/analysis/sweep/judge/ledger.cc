@@ -4,6 +4,7 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/state/resource_view.h"
+#include "node/api/interception.h"
 #include "tools/analysis/sweep/judge/differences.h"
 #include "tools/analysis/sweep/judge/output_pattern.h"
 
@@ -25,8 +26,10 @@ bool settles(const Change& later, const Change& one) {
   const Intent& intent = later.sent->intent;
   if (later.end == kNotNeeded && is_identical(later, one)) return true;
   if (later.end != kMade) return false;
-  if (intent.verb == Verb::kCancel || later.request().task == failed.task)
-    return failed.task != 0 ? later.request().time_ns <= one.ended_ns : is_identical(later, one);
+  // A cancel has the task that it ends, or none.
+  if (failed.task != 0 && (later.request().task == 0 || later.request().task == failed.task) &&
+      (intent.verb == Verb::kCancel || intent.names("cancel")))
+    return later.request().time_ns <= one.ended_ns;
   const bool has_same_aim =
       intent.is_about(
           {verbs({Verb::kMove, Verb::kStart, Verb::kStop, Verb::kPause, Verb::kResume})}) &&
@@ -142,15 +145,18 @@ class Bookkeeper {
   Change entry(const Sent& sent) const {
     const Request& request = *sent.request;
     Change one{&sent, subject_of(sent), kMade, "", request.answered_ns, has_effect(sent)};
-    const bool is_unknown = request.status == 0 || request.status == 502 || request.status == 504;
+    const bool is_unknown = request.status == 0 || request.refusal == "ERROR_TIMEOUT" ||
+                            request.refusal == code_name(node::kAnswerLost);
     if (request.task != 0) {
       follow_task(one);
     } else if (is_unknown && request.is_served) {
       const auto is_its_stop = [&](const OwnStop& stop) {
-        return one.is(Verb::kStop, "node/" + stop.node) && stop.suspect->start >= request.time_ns;
+        return one.is(Verb::kStop, "") && one.subject == "node/" + stop.node &&
+               stop.suspect->start >= request.time_ns;
       };
       const bool is_immediate = one.subject.empty() || one.is(Verb::kSet, "");
-      if (!(is_immediate && one.has_effect) && std::ranges::none_of(history_.stops, is_its_stop))
+      if (!(is_immediate && one.has_effect) && !one.is(Verb::kStart, "node") &&
+          std::ranges::none_of(history_.stops, is_its_stop))
         one.failure = "got no answer";
     } else if (sent.was_refused()) {
       one.failure = "was refused: " + request.message;
@@ -165,7 +171,6 @@ class Bookkeeper {
     return one;
   }
 
-  // A cancel has the task that it ends.
   void follow_task(Change& one) const {
     const std::uint64_t id = one.request().task;
     const auto end = task_ends_.find(std::to_string(id));

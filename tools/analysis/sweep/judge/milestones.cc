@@ -67,24 +67,4 @@ Milestones milestones_in(const RunHistory& history, const Ledger& ledger) {
   return found;
 }
 
-std::map<std::string, RequestedMove> requested_moves(const RunHistory& history,
-                                                     const Ledger& ledger) {
-  std::map<std::string, RequestedMove> moves;
-  for (const Change& change : ledger) {
-    if (change.is(Verb::kMove, "") && change.end == Change::End::kMade)
-      moves[change.subject] = {change.sent, change.ended_ns};
-  }
-  for (const incident::Record* event : history.events) {
-    const auto move = moves.find(event->object());
-    const std::string owner = owner_in(*event);
-    if (move == moves.end() || owner.empty() || owner == move->second.owner) continue;
-    if (history.time_of(*event) <= move->second.time_ns) {
-      move->second.owner = owner;
-    } else {
-      move->second.is_last = false;
-    }
-  }
-  return moves;
-}
-
 }  // namespace failsim::cli::sweep::checks

@@ -28,14 +28,4 @@ using Milestones = std::map<std::string, Milestone>;
 
 Milestones milestones_in(const RunHistory& history, const Ledger& ledger);
 
-// The last move of a role that the program has asked for.
-struct RequestedMove {
-  const Sent* sent;
-  std::int64_t time_ns;
-  std::string owner = {};
-  bool is_last = true;  // The cluster has not moved the role since, as it does in a drain.
-};
-std::map<std::string, RequestedMove> requested_moves(const RunHistory& history,
-                                                     const Ledger& ledger);
-
 }  // namespace failsim::cli::sweep::checks
