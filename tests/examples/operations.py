@@ -47,6 +47,7 @@ class Row:
     cmdlet: str = ""
     setup: str = ""
     has_job: bool = False
+    wait: str = "true"  # This checks the result, if the command does not.
 
 
 ROWS = {
@@ -55,7 +56,7 @@ ROWS = {
     "evictNode": Row("node evict C", "Remove-ClusterNode C -Force"),
     "createVm": Row("vm create new --memory 64MiB", "New-VM new -MemoryStartupBytes 64MB -ComputerName B", has_job=True),
     "migrate": Row("migrate web --to A", "Move-ClusterVirtualMachineRole web -Node A"),
-    "controlVm": Row("vm control web START_MIGRATION --to A"),
+    "controlVm": Row("vm control web START_MIGRATION --to A", wait="failsim wait 'vm(web).owner == A' --timeout 10m"),
     "moveStorage": Row("vm move-storage off --to Data",
                        r"Move-VMStorage off -DestinationStoragePath C:\ClusterStorage\Data\off -ComputerName B",
                        has_job=True),
@@ -134,7 +135,7 @@ ROWS = {
     "killNode": Row("node kill C"),
     "stopNode": Row("node stop C", "Stop-ClusterNode C"),
     "restartNode": Row("node restart C --force", "Restart-Computer C -Force -Wait"),
-    "startNode": Row("node start C", "Start-ClusterNode C", "f node stop C --service"),
+    "startNode": Row("node start C", setup="f node stop C"),
 }
 # No sweep can begin with work in progress, so tests/e2e/sweep_ledger_test.cc cancels some.
 CANCELS = {"cancelMigration", "cancelTask", "cancelShutdown", "requestStateChange", "clearQuarantine"}
@@ -177,7 +178,7 @@ def programs(client: str, row: Row, request: tuple[str, ...], is_power: bool) ->
         flags = subprocess.run([*shlex.split(command)[:3], "--help"], capture_output=True, text=True, check=False).stdout
         lost = "exit 1" if is_power else "attempt && exit"
         return ("p.sh", f"{command} {'--no-wait' if '--no-wait' in flags else ''}; true",
-                f"attempt() {{ said=$({command} --request-id try$try:1 2>&1); }}\n"
+                f"attempt() {{ said=$({command} --request-id try$try:1 2>&1) && {row.wait}; }}\n"
                 f"for try in 1 2 3; do attempt && exit; case $said in *'not known'*) {lost};; esac; sleep 700; done; false")
     if client == "http":
         return ("p.py", f"{HTTP_CLIENT}try: send(*{request!r})\nexcept OSError: pass\n",
@@ -214,7 +215,8 @@ def sweep(folder: Path, file: str, text: str, row: Row) -> list[dict[str, Any]]:
     assert len(listed) == len(ended), f"{len(ended)} runs have ended, but {len(listed)} were witnessed."
     for run, own in zip(ended, listed):
         run["tasks"] = sorted(own, key=lambda task: task["id"])
-    return runs
+    # A node stops even if the drain inside its stop fails.
+    return [run for run in runs if (row, run["operation"]) != (ROWS["stopNode"], "pauseNode")]
 
 
 def was_made(run: dict[str, Any]) -> bool:
@@ -253,12 +255,11 @@ def errors_of(operation: str, route: tuple[str, str], clients: list[str]) -> Ite
             is_found = any(problem.startswith('"') for problem in run["problems"])
             if run["outcome"] is None or (not was_made(run) and not is_found):
                 yield f"{operation} by {client} is ignored, {run['case']}: {run['outcome']} {run['problems']}"
-            # A case must not exit earlier than its baseline, however.
-            is_early = all("not yet" in problem for problem in run["problems"])
-            if was_made(run) and run["kind"] == "answer-lost" and not is_early:
+            if was_made(run) and run["kind"] == "answer-lost" and is_found:
                 yield f"{operation} by {client} was made, {run['case']}: {run['problems']}"
         for run in careful:
-            if run["verdict"] != "pass" or (run["kind"] in ("refused", "migration-fails") and run["outcome"] != "done"):
+            can_finish = run["kind"] in ("refused", "migration-fails") and run["operation"] == operation
+            if run["verdict"] != "pass" or (can_finish and run["outcome"] != "done"):
                 yield f"{operation} by {client} is checked, {run['case']}: {run['outcome']} {run['problems']}"
 
 

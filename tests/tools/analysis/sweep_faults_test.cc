@@ -10,6 +10,7 @@
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/faults/recorder.h"
 #include "tools/analysis/sweep/faults/stall_detector.h"
+#include "tools/backend/client/http.h"
 
 namespace failsim::cli::sweep::planning {
 namespace {

@@ -16,6 +16,7 @@
 #include "tools/analysis/sweep/faults/request.h"
 #include "tools/analysis/sweep/judge/end_state.h"
 #include "tools/analysis/sweep/program/program.h"
+#include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {
 

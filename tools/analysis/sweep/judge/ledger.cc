@@ -1,6 +1,7 @@
 #include "tools/analysis/sweep/judge/ledger.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include "cluster/base/unicode.h"
 #include "cluster/state/resource_view.h"
@@ -21,6 +22,14 @@ bool is_identical(const Change& one, const Change& other) {
          without_times(one.request().arguments) == without_times(other.request().arguments);
 }
 
+// A failed call knows its object only by the name in its error, which may be that of a computer.
+bool may_concern(const Change& call, const Change& request) {
+  const Request& failed = call.request();
+  if (!call.subject.empty()) return call.subject == request.subject || request.subject.empty();
+  return failed.objects.empty() || request.sent->intent.names(failed.objects.front()) ||
+         (failed.origin == request.request().origin && !failed.refusal.ends_with("_NOT_FOUND"));
+}
+
 bool settles(const Change& later, const Change& one) {
   const Request& failed = one.request();
   const Intent& intent = later.sent->intent;
@@ -36,7 +45,7 @@ bool settles(const Change& later, const Change& one) {
       !one.subject.empty() && later.is(one.sent->intent.verb, "") && later.subject == one.subject &&
       (later.drains() || !one.drains());
   const bool is_same_call = !failed.caller.empty() && caller_of(later.request()) == failed.caller &&
-                            (failed.objects.empty() || intent.names(failed.objects.front()));
+                            may_concern(one, later);
   const bool is_next_attempt = failed.refusal == "ERROR_REVISION_MISMATCH" &&
                                unnumbered_name(later.request()) == unnumbered_name(failed);
   return has_same_aim || is_same_call || is_next_attempt || is_identical(later, one);
@@ -88,21 +97,17 @@ class Bookkeeper {
 
   std::string subject_of(const Sent& sent) const {
     std::vector<std::string> names = sent.request->objects;
-    if (const auto end = task_ends_.find(std::to_string(sent.request->task));
-        end != task_ends_.end())
-      names.push_back(end->second->object());
+    // WMI's services name a VM inside a path, by its ID in quotes.
+    for (const std::string& word : sent.request->words) {
+      std::istringstream parts(word.find("msvm_") == word.npos ? "" : word);
+      for (std::string part; std::getline(parts, part, '"');) names.push_back(part);
+    }
     for (const std::string& name : names) {
       if (sent.intent.types.contains("node") && run_.start.nodes.contains(bare_name(name)))
         return "node/" + bare_name(name);
       if (const auto role = subjects_.find(failsim::folded(bare_name(name)));
           role != subjects_.end())
         return role->second;
-    }
-    // WMI's services name a VM inside a path.
-    for (const std::string& word : sent.request->words) {
-      const std::size_t key = word.rfind("name=\"");
-      const std::string id = key == word.npos ? "" : word.substr(key + 6, kGuidLength);
-      if (!id.empty() && subjects_.contains(id)) return subjects_.at(id);
     }
     return "";
   }
@@ -193,9 +198,7 @@ class Bookkeeper {
     const Change one{&call, subject_of(call), kOpen, "failed: " + failed.message, failed.time_ns};
     if (next != ledger_.begin()) {
       const Change& last = *std::prev(next);
-      const bool is_same_object = failed.objects.empty() || last.end == kOpen ||
-                                  (!one.subject.empty() && last.subject == one.subject) ||
-                                  last.sent->intent.names(failed.objects.front());
+      const bool is_same_object = last.end == kOpen || may_concern(one, last);
       if (failed.process.empty() ? last.request().origin == failed.origin && is_same_object
                                  : last.request().process == failed.process)
         return;
@@ -242,7 +245,8 @@ class Bookkeeper {
       return std::ranges::any_of(run_.start.nodes, is_target) ? intent.names(role.owner)
                                                               : role.owner != first_owner;
     }
-    if (one.is(Verb::kStart, "")) return is_serving(role.state);
+    if (one.is(Verb::kStart, ""))
+      return is_serving(role.state) && one.request().operation != "recoverGuest";
     const bool turns_off = intent.names("turn-off") || intent.names("shutdown") ||
                            intent.names("force-shutdown") || intent.names("offline");
     return (turns_off && (role.state == "TurnedOff" || role.state == "Offline")) ||
@@ -273,8 +277,6 @@ class Bookkeeper {
              return line.kind == "read" && line.last_ns > since && line.time_ns <= until;
            });
   }
-
-  static constexpr std::size_t kGuidLength = 36;
 
   const RunHistory& history_;
   const Run& run_;

@@ -53,7 +53,7 @@ function Add-FailedChange([object] $Command, [Management.Automation.ErrorRecord]
             operation = $operation; caller = $Command.Name; object = "$object" -replace '(?s)(?<=^.{200}).+'
             refusal = $refusals["$($Record.CategoryInfo.Category)"] ?? 'ERROR_INVALID_STATE'
             message = "$Record" -replace '\s+', ' ' -replace '(?<=^.{300}).+'; origin = $Origin
-            time_ns = 100 * ([datetime]::UtcNow - [datetime]::UnixEpoch).Ticks
+            time_ns = 100 * (([datetime]::UtcNow - [datetime]::UnixEpoch).Ticks + 1)  # It follows the last answer.
         })
 }
 
