@@ -184,7 +184,7 @@ class Quick(ScriptTest):
         self.assertEqual((run["verdict"], run["check"]), ("inconclusive", "failed calls"))
         move = "Set-ClusterOwnerNode -Group web -Owners HV03; Move-ClusterVirtualMachineRole web -Node HV01"
         (run,) = self.result("fault sweep", move, "--only", "migrate/web:source-dies-during")["runs"]
-        self.assertEqual((run["outcome"], run["check"]), ("false-success", "owner"), run)
+        self.assertEqual((run["outcome"], run["check"]), ("false-success", "failed change"), run)
         # This cmdlet fails before it sends a change, because the failover has moved the VM already.
         unsent = "Move-VM web -ComputerName HV02 -DestinationHost HV03"
         summary = self.failsim("fault sweep", unsent, "--only", "start/HV02:node-dead").stdout
@@ -198,9 +198,9 @@ class Quick(ScriptTest):
             Remove-VM web -ComputerName HV01 -Force -ErrorAction Ignore
             Remove-VM absent -ComputerName HV01 -Force -ErrorAction Ignore
             Resume-ClusterNode HV01 -ErrorAction Ignore
-            Stop-ClusterGroup nosuch -WhatIf -ErrorAction Ignore
-            try { Save-VM sql -ComputerName HV01 -ErrorAction Stop } catch { Get-ClusterGroup sql | Get-VM | Save-VM }"""
-        run = self.result("run", script)
+            Stop-VM nosuch -WhatIf -ErrorAction Ignore
+            try { Save-VM dc -ComputerName HV02 -ErrorAction Stop } catch { Get-ClusterGroup dc | Get-VM | Save-VM }"""
+        run = self.result("run", script, "--setup", "failsim vm create dc --owner HV01 --memory 32MiB --start")
         self.assertCountEqual([problem.split('"')[1] for problem in run["problems"]],
                               ["Stop-VM web", "Start-ClusterGroup nosuch", "Move-ClusterGroup", "Remove-VM web"], run)
         self.assertEqual((run["outcome"], run["origin"]["line"]), ("false-success", 2))

@@ -110,8 +110,9 @@ TEST_F(SweepReport, GroupsRunsByTheirLineAndQuotesIt) {
                "      fault at: Patch.ps1:1: Suspend-ClusterNode $n\n"
                "      look at: Patch.ps1:2 (Restart-Computer): Reboot '<i>'\n"
                "      again: replay <i>\n"
+               "      to accept it: --allow quorum\n"
                "      outcome: harm in 19 runs\n");
-  EXPECT_LT(summary_lines(result).size(), 35U);
+  EXPECT_LT(summary_lines(result).size(), 40U);
 }
 
 TEST_F(SweepReport, GivesEachBugOfALineItsOwnHeadlineWithTheWorstFirst) {
@@ -245,7 +246,7 @@ TEST_F(SweepReport, KeepsTextAsText) {
   add(Outcome::kHarm);
   add(Outcome::kAskedOperator);
   const std::string text = summary(finish());
-  EXPECT_PRED2(has, text, "\nWARNING  without any fault, <i>");
+  EXPECT_PRED2(has, text, "\nINCONCLUSIVE  without any fault, <i>");
   EXPECT_FALSE(has(text, "\x1b"));
   EXPECT_PRED2(has, file("run-1.html"), "<pre>&lt;i&gt; red?</pre>");
   for (const char* name : {"run-1.html", "baseline.html", "report.html", "junit.xml"}) {

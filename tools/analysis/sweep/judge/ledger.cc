@@ -235,6 +235,9 @@ class Bookkeeper {
       return now.is_paused(name) &&
              !(one.drains() && (!now.roles_on(name).empty() || history_.lost_nodes.contains(name)));
     if (one.subject.starts_with("node/")) {
+      // To a start-up task, the boot after a fault is as good as the script's own restart.
+      if (one.is(Verb::kStop, "") && std::ranges::count(run_.program.continued_on, name) != 0)
+        return true;
       const bool is_stopped = one.request().stopped_before.contains(name);
       return one.request().is_power_action && one.request().operation != "restartNode" &&
              !history_.lost_nodes.contains(name) && is_stopped == one.is(Verb::kStop, "");

@@ -59,7 +59,6 @@ Milestones milestones_in(const RunHistory& history, const Ledger& ledger) {
   }
   for (const OwnStop& stop : history.stops)
     add_restart(stop.node, stop.suspect->start, stop.returns ? stop.suspect->end : kNever);
-  // To a start-up task, the boot after a fault is as good as the script's own restart.
   for (const std::string& node : history.run.program.continued_on) {
     if (std::ranges::count(history.stops, node, &OwnStop::node) == 0)
       add_restart(node, history.run.ended_ns, history.run.ended_ns);

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "cluster/base/unicode.h"
+#include "cluster/base/units.h"
 #include "tools/analysis/sweep/run.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
@@ -21,7 +22,8 @@ void read_unseen_calls(const ClusterDirectory& directory, Run& run) {
     const std::optional<json::object> note = parse_object(line);
     if (!note) {
       calls.insert(as_one_line(line));
-    } else if (Request call = describe_failed_call(*note, names); call.time_ns <= run.ended_ns) {
+    } else if (Request call = describe_failed_call(*note, names);
+               call.time_ns <= run.ended_ns + kMicrosecond) {
       run.failed_calls.push_back(std::move(call));  // The later ones are those of --check.
     }
   }

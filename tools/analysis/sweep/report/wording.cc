@@ -130,13 +130,13 @@ std::vector<Detail> details_of(const json::object& run) {
   if (run.at("origin").is_null() && run.at("blamed_title") != "" &&
       run.at("blamed_title") != run.at("title"))
     details.push_back({"look at", "", text_at(run, "blamed_title")});
-  if (run.at("allow") != "")
-    details.push_back({"to accept it", "", "--allow " + shell_word(text_at(run, "allow"))});
   if (run.at("replay") != "") details.push_back({"again", "", text_at(run, "replay")});
   if (run.contains("evidence")) {
     details.push_back(
         {"why", "", "failsim explain incident " + shell_word(text_at(run, "evidence"))});
   }
+  if (run.at("allow") != "")
+    details.push_back({"to accept it", "", "--allow " + shell_word(text_at(run, "allow"))});
   return details;
 }
 

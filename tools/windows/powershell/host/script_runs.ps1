@@ -40,8 +40,7 @@ function Clear-Process([hashtable] $Session) {
         $runspace.Dispose()
     }
     Reset-StaticState
-    # The sandbox has a first process of its own.
-    [Diagnostics.Process]::GetProcesses().Count -le 2 -and (Get-SharedState) -ceq $SharedState
+    [Diagnostics.Process]::GetProcesses().Count -le $OwnProcesses -and (Get-SharedState) -ceq $SharedState
 }
 
 # Returns a description of what the sessions of the process share, besides the disk.
@@ -59,6 +58,8 @@ $writer.AutoFlush = $true
 $terminal, $interruptions = [IO.TextWriter]::Synchronized($writer), (Open-Output Read)
 $session = Open-Session
 $SharedState, $FirstEncoding = (Get-SharedState), [Console]::OutputEncoding
+# The sandbox has a first process of its own, and PowerShell as a .NET tool has a launcher.
+$OwnProcesses = [Diagnostics.Process]::GetProcesses().Count
 
 do {
     $job = Use-Channel {

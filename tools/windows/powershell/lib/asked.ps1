@@ -47,11 +47,11 @@ function Add-FailedChange([object] $Command, [Management.Automation.ErrorRecord]
     if (-not $env:FAILSIM_MISSING -or -not ($operation = Get-ChangingOperation $Command)) { return }
     $names, $object = @($Parameters['VMName'] ?? $Parameters['Name']), $Record.TargetObject
     if ($names.Count -eq 1 -and $names[0] -is [string]) { $object = $names[0] }
-    elseif ($object -isnot [string]) { $object = ${object}?.PSObject.Properties['Name']?.Value }
+    elseif ($null -ne $object -and $object -isnot [string]) { $object = $object.PSObject.Properties['Name']?.Value }
     $refusals = @{ ObjectNotFound = 'ERROR_NOT_FOUND'; ResourceExists = 'ERROR_ALREADY_EXISTS' }
     Send-SweepNote (ConvertTo-Json -Compress -EscapeHandling EscapeNonAscii @{
             operation = $operation; caller = $Command.Name; object = "$object" -replace '(?s)(?<=^.{200}).+'
-            refusal = $refusals["$($Record.CategoryInfo.Category)"] ?? 'ERROR_INVALID_STATE'
+            refusal = $refusals["$($Record.Exception.Data['Category'])"] ?? 'ERROR_INVALID_STATE'
             message = "$Record" -replace '\s+', ' ' -replace '(?<=^.{300}).+'; origin = $Origin
             time_ns = 100 * (([datetime]::UtcNow - [datetime]::UnixEpoch).Ticks + 1)  # It follows the last answer.
         })
@@ -114,7 +114,7 @@ function Add-MissingFromError([object[]] $Records) {
         if (-not $isOwn -and $record.Exception -is [Management.Automation.ParameterBindingException] -and $command) {
             $call = $record.InvocationInfo
             Add-FailedChange $command $record (
-                "$($call.ScriptLineNumber) $($command.Name) $([uri]::EscapeDataString($call.ScriptName))")
+                "$($call.ScriptLineNumber) $($command.Name) $([uri]::EscapeDataString([string] $call.ScriptName))")
         }
         switch -Regex ($record.FullyQualifiedErrorId) {
             ('^(PropertyNotFound|InvokeMethodOnNull|NullArray|VariableIsUndefined|MethodNotFound|MethodCountCould|' +

@@ -59,6 +59,12 @@ class Backoff {
 
 thread_local Backoff backoff;
 
+// An idle worker of the thread pool ends after a timeout, for which nobody waits.
+lockstep::Verb verb_for(ThreadRole role, Nanoseconds timeout) {
+  const bool is_idle = role == ThreadRole::kPoolWorker && timeout == 20 * kSecond;
+  return is_idle ? lockstep::Verb::kDeadline : lockstep::Verb::kSleep;
+}
+
 int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
                        const timespec& time, void* caller) {
   const auto wait = [&](const timespec* real) {
@@ -78,9 +84,7 @@ int wait_for_condition(pthread_cond_t* condition, pthread_mutex_t* mutex, clocki
   const bool is_switch = is_in_python(caller) && left <= kPythonSwitchInterval;
   if (left <= 0 || is_switch || role == ThreadRole::kHousekeeping)
     return wait(ignored_timeout(real_now(CLOCK_REALTIME) + left));
-  // An idle worker of the thread pool ends after a timeout, for which nobody waits.
-  const bool is_idle = role == ThreadRole::kPoolWorker && left == 20 * kSecond;
-  Timeout timeout(deadline, is_idle ? lockstep::Verb::kDeadline : lockstep::Verb::kSleep);
+  Timeout timeout(deadline, verb_for(role, left));
   const int result = wait(timeout.real_deadline());
   backoff.note_sleep();
   return result == ETIMEDOUT && now() < deadline ? 0 : result;
@@ -147,7 +151,8 @@ FAILSIM_REPLACEMENT int mtx_timedlock(mtx_t* mutex, const timespec* time) {
   return as_thread_result(pthread_mutex_timedlock(reinterpret_cast<pthread_mutex_t*>(mutex), time));
 }
 
-// The standard libraries of Rust and C++ wait for a futex in this way.
+// The standard libraries of Rust and C++, and the thread pool of .NET 11, wait for a futex in this
+// way.
 FAILSIM_REPLACEMENT long syscall(long number, ...) noexcept {
   long arguments[6];
   va_list list;
@@ -166,8 +171,10 @@ FAILSIM_REPLACEMENT long syscall(long number, ...) noexcept {
       (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET) || !is_valid(time))
     return call(flags, time);
   if (command == FUTEX_WAIT) {
-    return retry_until(deadline_after(*time), &Timeout::real_interval, ETIMEDOUT,
-                       [&](const timespec* real) { return call(flags, real); });
+    return retry_until(
+        deadline_after(*time), &Timeout::real_interval, ETIMEDOUT,
+        [&](const timespec* real) { return call(flags, real); },
+        verb_for(role_of_this_thread(), nanoseconds_in(*time)));
   }
   const clockid_t clock = (flags & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   return retry_until(

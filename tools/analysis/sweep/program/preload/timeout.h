@@ -66,13 +66,13 @@ int poll_until(Nanoseconds deadline, const sigset_t* mask, const Call& call) {
 // of the methods of Timeout that need no mask. The last call has a limit of 0.
 template <typename Call>
 auto retry_until(Nanoseconds deadline, const timespec* (Timeout::*limit)(), int expired,
-                 const Call& call) {
+                 const Call& call, lockstep::Verb verb = lockstep::Verb::kSleep) {
   constexpr timespec kAtOnce = {};
   for (;;) {
     const bool is_last = now() >= deadline;
     if (const auto result = call(&kAtOnce); result >= 0 || errno != expired || is_last)
       return result;
-    Timeout timeout(deadline);
+    Timeout timeout(deadline, verb);
     const auto result = call((timeout.*limit)());
     if (result >= 0 || (errno != expired && !timeout.has_interrupted())) return result;
   }
