@@ -19,6 +19,12 @@ add_test(NAME Deep/PowerShell.ScriptRuns COMMAND ${script_runs} Deep)
 set_tests_properties(PowerShell.ScriptRuns Deep/PowerShell.ScriptRuns PROPERTIES
   LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
 
+# PowerShell as the .NET tool has a launcher, and runs on another version of .NET than the build of conda-forge.
+add_test(NAME Deep/PowerShell.DotnetTool COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+  ${CMAKE_CURRENT_BINARY_DIR}/installed-tool script_runs.py Quick)
+set_tests_properties(Deep/PowerShell.DotnetTool PROPERTIES
+  ENVIRONMENT "FAILSIM_INSTALLER=dotnet" LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
+
 add_test(NAME PowerShell.Installation COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
   ${CMAKE_CURRENT_BINARY_DIR}/installed installation.py)
 set_tests_properties(PowerShell.Installation PROPERTIES

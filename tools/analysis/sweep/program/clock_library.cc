@@ -22,7 +22,9 @@ Environment clock_variables(const fs::path& folder) {
           {"POWERSHELL_TELEMETRY_OPTOUT", "1"},
           {"DOTNET_EnableDiagnostics", "0"},
           {"DOTNET_ThreadPool_ForceMinWorkerThreads", "64"},
-          {"DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"}};
+          {"DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"},
+          // Otherwise, a worker of .NET 11 that wakes up at once spins until the clock has moved.
+          {"DOTNET_ThreadPool_UnfairSemaphoreWakeCooldown", "0"}};
 }
 
 }  // namespace failsim::cli::sweep

@@ -14,13 +14,8 @@ Nanoseconds read_clock(clockid_t clock) {
 
 FAILSIM_REPLACEMENT int clock_gettime(clockid_t clock, timespec* time) noexcept {
   if (!is_virtual(clock) || is_null(time)) return FAILSIM_ORIGINAL(clock_gettime)(clock, time);
-  if (clock != CLOCK_MONOTONIC) {
-    *time = as_timespec(read_clock(clock));
-  } else if (is_in_dotnet(__builtin_return_address(0))) {
-    *time = as_timespec(read_clock_for_runtime());
-  } else {
-    *time = as_timespec(read_clock(clock) + end_cooldown());
-  }
+  const bool is_real = clock == CLOCK_MONOTONIC && is_in_dotnet(__builtin_return_address(0));
+  *time = as_timespec(is_real ? read_clock_for_runtime() : read_clock(clock));
   return 0;
 }
 

@@ -36,8 +36,6 @@ struct CodeRange {
 CodeRange dotnet_code;
 CodeRange python_code;
 thread_local Nanoseconds ahead_of_real_time;
-thread_local bool has_yielded;
-thread_local int yields_between_readings;
 
 }  // namespace
 
@@ -84,20 +82,6 @@ Nanoseconds read_clock_for_runtime() {
 
 Nanoseconds runtime_deadline_at(const timespec& time) {
   return nanoseconds_in(time) + ahead_of_real_time;
-}
-
-Nanoseconds end_cooldown() {
-  constexpr int kMostYields = 3;
-  yields_between_readings = has_yielded ? yields_between_readings + 1 : 0;
-  has_yielded = false;
-  const bool is_cooling =
-      yields_between_readings >= kMostYields && role_of_this_thread() == ThreadRole::kPoolWorker;
-  return is_cooling ? kMillisecond / 10 : 0;
-}
-
-FAILSIM_REPLACEMENT int sched_yield() noexcept {
-  has_yielded = true;
-  return FAILSIM_ORIGINAL(sched_yield)();
 }
 
 // .NET measures the speed of this function in a loop that ends only when the clock moves. If the

@@ -24,9 +24,4 @@ ThreadRole role_of_this_thread();
 Nanoseconds read_clock_for_runtime();
 Nanoseconds runtime_deadline_at(const timespec& time);
 
-// After a short wait, a worker of .NET 11's thread pool yields until a few microseconds have
-// passed. Call this for each reading of CLOCK_MONOTONIC. It returns the time to add, which ends
-// that loop.
-Nanoseconds end_cooldown();
-
 }  // namespace failsim::preload
