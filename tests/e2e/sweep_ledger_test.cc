@@ -39,6 +39,10 @@ TEST_F(Ledger, FindsAChangeThatWasNotMade) {
   EXPECT_EQ(run("f node pause A; f migrate web --to A"), kFalseSuccess);
   EXPECT_EQ(run("f node drain B --no-wait", kLocked), kFalseSuccess);
   EXPECT_TRUE(includes_text(printed_, "\"node pause B --drain\" failed: ")) << printed_;
+  EXPECT_EQ(run("f node drain B; f node resume B --failback immediate; f node list",
+                "--fault resumeNode/B:migration-fails"),
+            kFalseSuccess);
+  EXPECT_TRUE(includes_text(printed_, "did not move VM web back")) << printed_;
   EXPECT_EQ(run("f vm start nosuch"), kFalseSuccess);
   EXPECT_EQ(run("f node restart A --force --no-wait", "--fault restartNode/A:node-never-returns"),
             kFalseSuccess);

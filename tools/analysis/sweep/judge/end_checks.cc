@@ -158,6 +158,13 @@ class EndCheck {
                                  [&topic](const Intent& one) { return one.is_about(topic); });
   }
 
+  bool has_asked_as_often(const Topic& topic) const {
+    return requests_in_baseline(topic) <=
+           std::ranges::count_if(history_.sent, [&](const Sent& one) {
+             return !one.was_refused() && one.intent.is_about(topic);
+           });
+  }
+
   void check_node(const std::string& node, const std::string& wanted) {
     if (!end_.nodes.contains(node)) {
       if (run_.start.nodes.contains(node))
@@ -210,11 +217,7 @@ class EndCheck {
       return;
     // After an error, or in a second run, it may choose another target or another role.
     const bool has_chosen = last != nullptr && last->intent.names(at_end) &&
-                            (history_.is_disturbed() ||
-                             requests_in_baseline(move) <=
-                                 std::ranges::count_if(history_.sent, [&move](const Sent& one) {
-                                   return one.intent.is_about(move);
-                                 }));
+                            (history_.is_disturbed() || has_asked_as_often(move));
     const bool is_wrong = at_end == first ? !has_done_as_many(move)
                                           : baseline_.placed_roles.contains(name) &&
                                                 !history_.lost_nodes.contains(wanted);
@@ -242,7 +245,9 @@ class EndCheck {
     const std::string object = wanted.kind + " " + wanted.name;
     if (found_.contains(key)) {
       const std::string& value = found_.at(key).after;
-      if (without_times(value) != without_times(wanted.after) && !may_choose(wanted.topic))
+      // A value, such as a list of owners, may depend on which nodes are available.
+      const bool may_choose = history_.is_disturbed() && has_asked_as_often(wanted.topic);
+      if (without_times(value) != without_times(wanted.after) && !may_choose)
         undone(wanted.topic, "changed " + wanted.kind, changed_text(wanted, value, wanted.after));
     } else if (has_lost_vm || may_skip(wanted.topic) || was_lost_before_start(wanted.owner)) {
       return;
@@ -254,15 +259,6 @@ class EndCheck {
       undone(wanted.topic, "changed " + wanted.kind,
              changed_text(wanted, wanted.before, wanted.after));
     }
-  }
-
-  // A value, such as a list of owners, may depend on which nodes are available.
-  bool may_choose(const Topic& topic) const {
-    return history_.is_disturbed() &&
-           requests_in_baseline(topic) <=
-               std::ranges::count_if(history_.sent, [&topic](const Sent& one) {
-                 return !one.was_refused() && one.intent.is_about(topic);
-               });
   }
 
   bool baseline_does_alike(const Difference& one, bool creates) const {

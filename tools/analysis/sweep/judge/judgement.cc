@@ -111,17 +111,10 @@ std::string complaint_clause(const Baseline& baseline, const Run& run) {
 
 Outcome outcome_of(const ProgramEnd& end) {
   if (end.exit) return *end.exit == 0 ? Outcome::kDone : Outcome::kGaveUp;
-  switch (end.stopped) {
-    case StopReason::kPrompt:
-      return Outcome::kAskedOperator;
-    case StopReason::kTimeLimit:
-    case StopReason::kSpinning:
-    case StopReason::kFlood:
-    case StopReason::kResourceLimit:
-      return Outcome::kHang;
-    default:
-      return Outcome::kGaveUp;
-  }
+  if (end.stopped == StopReason::kPrompt) return Outcome::kAskedOperator;
+  const bool was_ended = end.stopped == StopReason::kNone || end.stopped == StopReason::kKilled ||
+                         end.stopped == StopReason::kComputerOff;
+  return was_ended ? Outcome::kGaveUp : Outcome::kHang;
 }
 
 // If one of two copies has done the job, the other may refuse to run.

@@ -147,6 +147,21 @@ class Bookkeeper {
            run_.end->nodes.at(node) == "Down";
   }
 
+  // Returns a role that a resume with failback has tried in vain to move, or an empty text.
+  std::string failed_failback(const Change& one) const {
+    const std::string node = bare_name(one.subject);
+    if (history_.last_accepted({verbs({Verb::kPause, Verb::kResume}), "node", node}) != one.sent)
+      return "";
+    std::set<std::string> moving;
+    for (const incident::Record* event : history_.events) {
+      if (!owner_in(*event).empty()) moving.erase(event->object());
+      if ((is(*event, "vm-moves") || is(*event, "group-moves")) && field(*event, "target") == node &&
+          reason_code(*event) == Why::NODE_RESUMED)
+        moving.insert(event->object());
+    }
+    return moving.empty() ? "" : *moving.begin();
+  }
+
   Change entry(const Sent& sent) const {
     const Request& request = *sent.request;
     Change one{&sent, subject_of(sent), kMade, "", request.answered_ns, has_effect(sent)};
@@ -168,6 +183,9 @@ class Bookkeeper {
     }
     if (one.failure.empty() && has_left_node_down(one))
       one.failure = "did not bring " + bare_name(one.subject) + " back";
+    if (const std::string role = one.is(Verb::kResume, "node") ? failed_failback(one) : "";
+        !role.empty())
+      one.failure = "did not move " + role_text(role) + " back";
     if (!one.failure.empty()) one.end = kOpen;
     if (one.end == kMade && request.operation == "setProperty" && !one.has_effect &&
         shown_property(run_.start.cluster, request.objects.front(), request.objects.back()) &&
@@ -198,8 +216,8 @@ class Bookkeeper {
     const Change one{&call, subject_of(call), kOpen, "failed: " + failed.message, failed.time_ns};
     if (next != ledger_.begin()) {
       const Change& last = *std::prev(next);
-      const bool is_same_object = last.end == kOpen || may_concern(one, last);
-      if (failed.process.empty() ? last.request().origin == failed.origin && is_same_object
+      if (failed.process.empty() ? last.request().origin == failed.origin &&
+                                       (last.end == kOpen || may_concern(one, last))
                                  : last.request().process == failed.process)
         return;
     }
@@ -230,7 +248,7 @@ class Bookkeeper {
   bool is_at_aim(const Change& one, const Placement& now, const std::string& first_owner) const {
     const Intent& intent = one.sent->intent;
     const std::string name = bare_name(one.subject);
-    if (one.is(Verb::kResume, "node")) return !now.is_paused(name);
+    if (one.is(Verb::kResume, "node")) return !now.is_paused(name) && one.request().task == 0;
     if (one.is(Verb::kPause, "node"))
       return now.is_paused(name) &&
              !(one.drains() && (!now.roles_on(name).empty() || history_.lost_nodes.contains(name)));
