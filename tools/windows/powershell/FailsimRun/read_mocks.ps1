@@ -47,7 +47,8 @@ $programs = $functions.Where({
         $name = $_
         $hasExitCode = {
             param([Ast] $part)
-            $part -is [FunctionDefinitionAst] -and $part.Name -like "*$name" -and $part.Extent.Text -match 'LASTEXITCODE'
+            $part -is [FunctionDefinitionAst] -and $part.Name -like "*$name" -and
+            $part.Extent.Text -match 'LASTEXITCODE'
         }
         $name -match '\.(exe|com|cmd|bat)\z' -or ($name -notmatch '[-.]' -and $tree.Find($hasExitCode, $false))
     })

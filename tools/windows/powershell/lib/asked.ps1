@@ -24,11 +24,11 @@ function Send-Lack([string] $Lack) {
 
 # Returns the operation of the HTTP API that is nearest to a cmdlet, or nothing if the cmdlet changes nothing.
 function Get-ChangingOperation([object] $Command) {
-    if (${Command}?.ModuleName -notin 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'ServerManager', 'Failsim') {
-        return
-    }
+    $modules = 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'ServerManager', 'Failsim'
+    if (${Command}?.ModuleName -notin $modules) { return }
     switch -Regex ($Command.Name) {
-        '^(Get|Test|Measure|Compare|Find|Wait|Resolve|Write|Enter)-|Session(Option)?$|^Invoke-(Command|CauScan)$' { return }
+        '^(Get|Test|Measure|Compare|Find|Wait|Resolve|Write|Enter)-' { return }
+        'Session(Option)?$|^Invoke-(Command|CauScan)$' { return }
         '^(Start|Resume|Stop|Save|Suspend|Restart)-VM$' { return 'vmMethod' }
         '^Suspend-ClusterNode$' { return 'pauseNode' }
         '^Resume-ClusterNode$' { return 'resumeNode' }

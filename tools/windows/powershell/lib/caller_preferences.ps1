@@ -11,7 +11,8 @@ class CallerPreference : psvariable {
     [object] get_Value() {
         $state, $isInMock = $this.TopLevel, $false
         foreach ($frame in [runspace]::DefaultRunspace.Debugger.GetCallStack()) {
-            if ($frame.ScriptName -eq $this.File -or $frame.ScriptName -like '*/programs/Mock-*.ps1') { $isInMock = $true }
+            $script = $frame.ScriptName
+            if ($script -eq $this.File -or $script -like '*/programs/Mock-*.ps1') { $isInMock = $true }
             elseif ($isInMock) {
                 $state = ${frame}?.InvocationInfo?.MyCommand?.Module?.SessionState ?? $state
                 break
@@ -29,6 +30,7 @@ foreach ($kind in 'ErrorAction', 'Warning', 'Verbose', 'Debug', 'Information', '
     $variable = [CallerPreference]::new("${kind}Preference")
     $variable.File, $variable.TopLevel = $File, $topLevel
     # A preference that the file has set itself stays.
-    $isOwn = $Module.SessionState.PSVariable.Get($variable.Name) -ne $topLevel.PSVariable.Get("global:$($variable.Name)")
+    $inherited = $topLevel.PSVariable.Get("global:$($variable.Name)")
+    $isOwn = $Module.SessionState.PSVariable.Get($variable.Name) -ne $inherited
     if (-not $isOwn) { $Module.SessionState.PSVariable.Set($variable) }
 }
