@@ -61,7 +61,9 @@ function Write-Refusal([Management.Automation.PSCmdlet] $Cmdlet, [Exception] $Re
     if ($command.ModuleName -in 'FailoverClusters', 'Hyper-V') { Set-WindowsErrorForm $form $command $Refusal $Target }
     $exception = $type::new($form.Message)
     $exception.HResult = $form.HResult
-    if ($env:FAILSIM_MISSING) { $exception.Data['Category'] = $Refusal.Data['Category'] }  # Windows may hide it.
+    if ($env:FAILSIM_MISSING) {  # The category that Windows shows may hide the cause.
+        $exception.Data['Category'] = $Refusal.Data['TrueCategory'] ?? $Refusal.Data['Category']
+    }
     $record = [Management.Automation.ErrorRecord]::new($exception, $form.Id, $form.Category, $Target)
     $record.ErrorDetails = $form.Detail ? "$($form.Message)`r`n    $($form.Detail)" : $form.Message
     $record.ErrorDetails.RecommendedAction = $form.Next

@@ -38,7 +38,10 @@ function New-MissingRefusal([string] $Kind, [string] $Name) {
     if ($Kind -eq 'ClusterNode' -and (Test-Manager $Name)) { return New-ManagerRefusal }
     $noun = $Kinds[$Kind].Noun
     if ($Types[$Kind].Namespace -eq $HyperV) {
-        return New-Refusal InvalidParameter InvalidArgument "Hyper-V was unable to find a $noun with name `"$Name`"."
+        $message = "Hyper-V was unable to find a $noun with name `"$Name`"."
+        $refusal = New-Refusal InvalidParameter InvalidArgument $message
+        $refusal.Data['TrueCategory'] = 'ObjectNotFound'
+        return $refusal
     }
     New-Refusal ClusterObjectNotFound ObjectNotFound "The $noun '$Name' was not found in the cluster."
 }
