@@ -438,6 +438,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   settle_storage_spaces(change);
   settle_core_groups(change);
   settle_unclustered_vms(change);
+  end_waits_on_evicted_nodes(change);
   if (change.slots_noted()) begin_due_migrations(change);
   settle_needs(change);
   settle_waiting_tasks(change);

@@ -5,16 +5,21 @@
 #include <utility>
 
 #include "cluster/apply/drain.h"
+#include "cluster/apply/job.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/references.h"
 #include "cluster/apply/witness.h"
+#include "cluster/apply/work.h"
 #include "cluster/base/incarnation.h"
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/raft/voters.h"
+#include "cluster/state/job_row.h"
 #include "cluster/state/node_ids.h"
 #include "cluster/state/node_names.h"
 #include "cluster/state/object_name.h"
+#include "cluster/state/vm_files.h"
+#include "cluster/state/vm_transition.h"
 #include "cluster/state/votes.h"
 #include "cluster/state/witness.h"
 
@@ -177,6 +182,32 @@ void give_up_blocked_eviction(Change& change, pb::Node& node) {
        "See 'failsim explain placement " + quoted_name(group->name()) +
            "'. The node stays paused."});
   node.clear_eviction();
+}
+
+void end_waits_on_evicted_nodes(Change& change) {
+  const ClusterState& state = change.state();
+  std::set<NodeId> nodes;
+  for (const std::string& name : change.applied().vms) {
+    if (const pb::Vm* vm = state.vm(name)) nodes.insert(vm->owner());
+  }
+  if (change.applied().nodes || change.applied().volumes ||
+      change.command().request().has_request_state_change()) {
+    for (const auto& [id, node] : state.nodes()) nodes.insert(id);
+  }
+  for (const NodeId id : nodes) {
+    const pb::Node* node = state.node(id);
+    if (node == nullptr || node->eviction() == 0 || !is_draining(*node)) continue;
+    for (const pb::Vm* vm : state.groups_on(id)) {
+      const pb::Task* job = state.job_of(*vm);
+      if (job != nullptr && stands_still(standing_of(job->job()).state)) {
+        cancel_migration_if_possible(change, *vm);
+      } else if (const Work work = work_under_way(*vm); (work != Work::kNone || is_starting(*vm)) &&
+                                                        work != Work::kMerge &&
+                                                        lost_volume(state, *vm) != nullptr) {
+        give_up_work_for_eviction(change, *vm);
+      }
+    }
+  }
 }
 
 std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node) {

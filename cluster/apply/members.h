@@ -24,6 +24,8 @@ std::optional<Error> vote_needed(const ClusterState& state, const pb::Node& node
 Error being_evicted(const pb::Node& node);
 // Fails the eviction of a node whose drain has left a group behind. The row is not stored.
 void give_up_blocked_eviction(Change& change, pb::Node& node);
+// An eviction does not wait for a suspended migration, or for a VM that waits for its volume.
+void end_waits_on_evicted_nodes(Change& change);
 // Returns an error unless the name is empty or stands for a site of the cluster.
 std::optional<Error> site_refused(const ClusterState& state, const std::string& name);
 void apply_quorum_gap(Change& change, const pb::QuorumGap& gap);

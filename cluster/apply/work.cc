@@ -119,6 +119,14 @@ void turn_off_at_work(Change& change, pb::Vm vm) {
   change.put(std::move(vm));
 }
 
+void give_up_work_for_eviction(Change& change, pb::Vm vm) {
+  change.abandon(vm, VMTaskResult::kCancelled,
+                 {Code::kOperationAborted,
+                  "VM '" + vm.name() + "' was turned off, because its node is being evicted.", ""});
+  cut_short(change, vm, 0);
+  change.put(std::move(vm));
+}
+
 bool cancel_work(Change& change, const pb::Task& task) {
   const std::string& object = task.object();
   const pb::Vm* found = change.state().vm(object.substr(object.find('/') + 1));

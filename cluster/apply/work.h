@@ -14,6 +14,8 @@ void end_work(pb::Vm& vm);
 // Abandons the current operation and turns the VM off. `task` ends when the VM is off.
 void cut_short(Change& change, pb::Vm& vm, TaskId task);
 void turn_off_at_work(Change& change, pb::Vm vm);
+// The same for the cluster's own sake, which leaves what an operator wants of the VM as it is.
+void give_up_work_for_eviction(Change& change, pb::Vm vm);
 // Returns false if the task has no timed step that can be canceled.
 bool cancel_work(Change& change, const pb::Task& task);
 void take_turn(Change& change, const pb::Vm& found);

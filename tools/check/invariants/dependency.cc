@@ -129,7 +129,7 @@ class LossSurvey {
       if (group_state(state_, *group) != GroupState::kOnline) continue;
       add("group " + group->name() + " is Online", "its host " + node_name(node) + " is gone",
           group->only_group()
-              ? state_.detection_time()
+              ? lease_bounds(state_).roles
               : state_.cluster().lease_bound_ns() + (may_wait(*group) ? kUnmarkedWait : 0));
     }
   }
