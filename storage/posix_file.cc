@@ -152,6 +152,13 @@ std::optional<Error> rename_file(const std::string& from, const std::string& to)
   return system_error("rename " + from + " to", to);
 }
 
+bool is_disk_full(const std::string& path) {
+  constexpr std::uintmax_t kLeastBytes = 256 << 10;
+  std::error_code unknown;
+  const std::filesystem::space_info space = std::filesystem::space(path, unknown);
+  return !unknown && space.capacity != 0 && space.available < kLeastBytes;
+}
+
 std::optional<Error> remove_file(const std::string& path) {
   if (::unlink(path.c_str()) == 0 || errno == ENOENT) return std::nullopt;
   return system_error("remove", path);

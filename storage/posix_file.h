@@ -70,6 +70,8 @@ std::optional<Error> sync_file(const FileDescriptor& file, const std::string& pa
 // Makes the names in a directory durable.
 std::optional<Error> sync_directory(const std::string& path);
 std::optional<Error> rename_file(const std::string& from, const std::string& to);
+// Returns true if the disk that holds the path has too little space left for a process to work.
+bool is_disk_full(const std::string& path);
 // A file that is not there is fine.
 std::optional<Error> remove_file(const std::string& path);
 // Writes the file beside its place, synced, and moves it there; sync_directory makes that durable.

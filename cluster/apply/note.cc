@@ -28,12 +28,15 @@ void apply_note_fault(Change& change, const pb::Request::NoteFault& request) {
          "The fault targets " + node_name(request.node()) + ", which does not exist.",
          "See 'failsim node list'."});
   }
+  const Duration delay =
+      request.time_ns() == 0 ? 0 : change.command().wall_time_ns() - request.time_ns();
   change
       .event(event_kind(request.what()), node == nullptr ? "cluster" : "node/" + node->name(),
              request.node())
       .number("fault", request.fault())
       .text("order", cut_to_bytes(request.order(), kLongestText))
-      .text("by", cut_to_bytes(request.by(), kLongestText));
+      .text("by", cut_to_bytes(request.by(), kLongestText))
+      .number("earlier_ms", delay < kSecond ? 0 : static_cast<std::uint64_t>(delay / kMillisecond));
   change.accept();
 }
 

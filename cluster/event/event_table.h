@@ -64,6 +64,9 @@ inline constexpr EventField kEpoch{
     "increases when quorum is forced or the cluster is restored or re-created. The second "
     "number increases whenever a node takes ownership."};
 inline constexpr EventField kBy{"by", kText, "who injected the fault", true};
+inline constexpr EventField kEarlier{
+    "earlier_ms", kNumber,
+    "how long before the event it happened, as without quorum; 0 if that is less than a second"};
 inline constexpr EventField kCopiesOf{"of", kText, "the node that has the copies"};
 inline constexpr EventField kOnNetwork{"network", kText, "the name of the network", true};
 
@@ -449,9 +452,13 @@ inline constexpr EventKind kKinds[] = {
     {"time-advanced",
      "A client advanced cluster time.",
      {{"by_ms", kNumber, "how far cluster time was advanced", true}}},
-    {"fault-injected", "A fault was injected.", {kFault, kOrder, kBy}, EventLevel::kWarning, 0},
-    {"fault-healed", "A fault was healed before it expired.", {kFault, kOrder, kBy}},
-    {"fault-expired", "A fault expired.", {kFault, kOrder, kBy}},
+    {"fault-injected",
+     "A fault was injected.",
+     {kFault, kOrder, kBy, kEarlier},
+     EventLevel::kWarning,
+     0},
+    {"fault-healed", "A fault was healed before it expired.", {kFault, kOrder, kBy, kEarlier}},
+    {"fault-expired", "A fault expired.", {kFault, kOrder, kBy, kEarlier}},
 };
 
 // Overrides the severity and ID of an event when one of its fields has a particular value.

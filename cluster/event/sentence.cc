@@ -87,6 +87,8 @@ class SentenceWriter {
     if (format == "size") return show_size(number);
     if (format == "s") return show_duration_ms(number * 1000);
     if (format == "ms") return show_duration_ms(number);
+    if (format == "earlier")
+      return number == 0 ? "" : " " + show_duration_ms(number) + " before this event";
     if (format == "us") return number < 1000 ? "less than 1 ms" : show_duration_ms(number / 1000);
     // Any other format is the plural of what the number counts.
     assert(format.ends_with('s'));

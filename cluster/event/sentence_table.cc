@@ -179,10 +179,10 @@ constexpr SentenceRow kSentenceRows[] = {
     {"property", "The property {name} of {object} was cleared", "value", ""},
     {"property", "The property {name} of {object} was set to {value|brief}"},
     {"time-advanced", "A client advanced cluster time by {by_ms|ms}"},
-    {"fault-injected", "Fault {fault} ({order}) was injected", "by", ""},
-    {"fault-injected", "Fault {fault} ({order}) was injected by {by|name}"},
-    {"fault-healed", "Fault {fault} ({order}) was healed"},
-    {"fault-expired", "Fault {fault} ({order}) expired"},
+    {"fault-injected", "Fault {fault} ({order}) was injected{earlier_ms|earlier}", "by", ""},
+    {"fault-injected", "Fault {fault} ({order}) was injected by {by|name}{earlier_ms|earlier}"},
+    {"fault-healed", "Fault {fault} ({order}) was healed{earlier_ms|earlier}"},
+    {"fault-expired", "Fault {fault} ({order}) expired{earlier_ms|earlier}"},
 };
 
 consteval bool describes_every_kind() {

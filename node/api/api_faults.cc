@@ -113,6 +113,9 @@ void Api::note_fault(const CallPtr& call) {
   note.set_fault(arguments.number("fault", 0, std::numeric_limits<std::uint32_t>::max()));
   note.set_order(arguments.required_text("order"));
   note.set_by(arguments.text("by"));
+  note.set_time_ns(
+      static_cast<std::int64_t>(arguments.number("time_ms", 0, kNever / kMillisecond)) *
+      kMillisecond);
   if (!accepts(call, arguments)) return;
   ask(call, std::move(request), [call](const pb::Reply&) { answer(call, json::object()); });
 }

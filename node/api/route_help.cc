@@ -108,6 +108,7 @@ constexpr ArgumentHelp kArgumentHelp[] = {
     {"tables", "Include the tables of cluster objects. The default is true."},
     {"task", "The task from the field `pending` of the previous response."},
     {"ticket", "A ticket from createTickets."},
+    {"time_ms", "When it happened, in milliseconds since 1970. The default is now."},
     {"timeout", "The time limit, as a CIM interval."},
     {"timeout_ms", "The time after which the request fails."},
     {"to", "The target node."},

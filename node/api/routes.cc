@@ -1166,7 +1166,7 @@ constexpr HttpRoute kRoutes[] = {
      "/v1/fault-notes",
      "the supervisor reports that it injected or ended a fault",
      "",
-     "what: string, fault: integer, order!: string, by: string",
+     "what: string, fault: integer, order!: string, by: string, time_ms: integer",
      "Nothing",
      "",
      kInternal,

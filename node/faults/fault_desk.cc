@@ -1,6 +1,7 @@
 #include "node/faults/fault_desk.h"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "node/base/log.h"
@@ -130,6 +131,7 @@ void FaultDesk::record(pb::Request::NoteFault::What what, const FaultInForce& fa
     return outside_.note_action(fault_note(incident::ActionNote::What::kHealed, fault.id, self_));
   incident::ActionNote injection = incident::injection_note(fault.id, fault.order, self_);
   injection.is_kept = outside_.files && fault.order.kind->lasts;
+  injection.is_by_failpoint = fault.by == "failpoint";
   outside_.note_action(injection);
 }
 
@@ -147,6 +149,8 @@ void FaultDesk::note(pb::Request::NoteFault::What what, const FaultInForce& faul
   note.set_fault(fault.id);
   note.set_order(fault::to_text(fault.order));
   note.set_by(fault.by);
+  note.set_time_ns(
+      std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());
   untold_.push_back(std::move(request));
   if (untold_.size() > kUntoldMax) untold_.pop_front();
   if (!is_telling_) tell_next();

@@ -103,6 +103,11 @@ void ActionLog::add(const ActionNote& note) {
   using enum ActionNote::What;
   const std::int64_t time = note.action.start_ns;
   last_note_ns_ = std::max(last_note_ns_, time);
+  notes_.push_back(note);
+  if (notes_.size() > 2 * kMostActions) {
+    notes_.pop_front();
+    notes_.front().what = kTruncated;
+  }
   Action* const fault = open_fault(note.action.fault);
   switch (note.what) {
     case kBegan:
@@ -127,6 +132,8 @@ void ActionLog::add(const ActionNote& note) {
         return stops_all_processes(action) ||
                (action.kind != Action::Kind::kFault && nodes.contains(note.node));
       });
+    case kAskedToStart:
+      return;
     case kTruncated:
       is_truncated_ = true;
   }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -25,6 +26,8 @@ struct ActionNote {
     kThawed,
     kStarted,    // A Cluster service or the volume process has started.
     kTruncated,  // Older notes have been discarded.
+    // An operator has asked for the start of a node. Its line has the option of `node start`.
+    kAskedToStart,
   };
 
   What what = What::kBegan;
@@ -32,6 +35,7 @@ struct ActionNote {
   NodeId node = kNoNode;
   Action action = {};    // Its `start_ns` is the time of the note.
   bool is_kept = false;  // The fault that began outlives the process of `node`.
+  bool is_by_failpoint = false;  // A failpoint has injected the fault that began.
 };
 
 // Returns the note that something was done to a node, or with kNoNode to the whole cluster.
@@ -40,6 +44,9 @@ ActionNote fault_note(ActionNote::What what, std::uint64_t fault, NodeId node = 
 // Returns the note that a fault began. Its targets are the nodes that `order` names as "node-K".
 ActionNote injection_note(std::uint64_t fault, const fault::Order& order,
                           NodeId performer = kNoNode);
+inline ActionNote start_note(NodeId node, const std::string& option) {
+  return {ActionNote::What::kAskedToStart, node, {.line = option}};
+}
 // Returns the note for SIGKILL, SIGTERM, SIGSTOP or SIGCONT from an operator.
 ActionNote signal_note(int signal, NodeId node);
 
@@ -56,6 +63,8 @@ class ActionLog {
   // Returns true if every action has ended.
   bool is_calm() const { return open_.empty(); }
   std::int64_t last_note_ns() const { return last_note_ns_; }
+  // Returns the notes as they were added. If some are gone, the first one is kTruncated.
+  const std::deque<ActionNote>& notes() const { return notes_; }
 
  private:
   using Performers = std::set<NodeId>;
@@ -67,6 +76,7 @@ class ActionLog {
   template <typename Ends>
   void end_if(std::int64_t time_ns, const Ends& ends);
 
+  std::deque<ActionNote> notes_;
   std::map<std::uint64_t, Action> actions_;   // The keys count upwards.
   std::map<std::uint64_t, Performers> open_;  // It has the keys of the actions that still last.
   std::set<std::uint64_t> kept_faults_;

@@ -9,8 +9,10 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "cluster/base/mistakes.h"
 #include "cluster/diagnosis/diagnosis.h"
 #include "cluster/fault/selector.h"
 #include "cluster/state/cluster_state.h"
@@ -48,6 +50,9 @@ struct Action {
   std::int64_t end_ns = 0;
 };
 
+// This ends the line of an exit that a full disk explains.
+inline constexpr std::string_view kBecauseDiskIsFull = ", because the disk of this machine is full";
+
 enum class Condition : std::uint8_t { kRunning, kNoQuorum, kStopped };
 inline constexpr std::array kConditionNames = {"running", "no-quorum", "stopped"};
 
@@ -68,6 +73,7 @@ struct Evidence {
   // These sentences say what the caller could not collect. The account repeats them.
   std::vector<std::string> gaps = {};
   std::vector<ProgramStatus> programs = {};
+  Mistakes mistakes = {};  // Only a simulation can plant a bug.
 };
 
 }  // namespace failsim::incident

@@ -22,8 +22,8 @@ namespace json = boost::json;
 constexpr int kEvidenceFormat = 14;
 
 // The names are in the order of their enumerations.
-constexpr std::array kNoteNames = {"began",  "described", "fired",    "healed",
-                                   "thawed", "started",   "truncated"};
+constexpr std::array kNoteNames = {"began",  "described", "fired",     "healed",
+                                   "thawed", "started",   "truncated", "asked-to-start"};
 constexpr std::array kActionNames = {"fault", "kill",         "power-off",    "freeze",
                                      "stop",  "restart",      "stop-service", "stop-cluster",
                                      "exit",  "cluster-lost", "restore"};
@@ -232,6 +232,7 @@ std::string encode_note(const ActionNote& note) {
   object["what"] = kNoteNames.at(static_cast<std::size_t>(note.what));
   object["node"] = note.node;
   if (note.is_kept) object["is_kept"] = true;
+  if (note.is_by_failpoint) object["is_by_failpoint"] = true;
   return json::serialize(object);
 }
 
@@ -240,7 +241,8 @@ std::optional<ActionNote> decode_note(std::string_view line) {
     const json::value object = json::parse(line);
     return ActionNote{enumerator_named<ActionNote::What>(kNoteNames, object.at("what")),
                       object.at("node").to_number<NodeId>(), decoded_action(object),
-                      object.as_object().contains("is_kept")};
+                      object.as_object().contains("is_kept"),
+                      object.as_object().contains("is_by_failpoint")};
   } catch (const std::exception&) {
     return std::nullopt;
   }

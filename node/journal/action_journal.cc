@@ -53,6 +53,9 @@ incident::ActionLog ActionJournal::read() const {
 
 void ActionJournal::add_to(incident::Evidence& evidence) const {
   evidence.programs = read_programs(folder_.parent_path());
+  if (is_disk_full(folder_.parent_path()))
+    evidence.gaps.emplace_back(
+        "The disk of this machine is full, so the latest notes and events may be missing.");
   if (exists()) return read().add_to(evidence);
   evidence.gaps.emplace_back(
       "An older release started this cluster, so faults and kills are known only from the events.");

@@ -34,7 +34,7 @@ TEST(EventSentence, EveryRowUsesOnlyTheFieldsOfItsKindInAFittingFormat) {
         for (const char* format : {"|cause", "|name", "|brief"}) known.insert(name + format);
       } else if (field.value == EventValue::kNumber) {
         for (const char* format :
-             {"|size", "|s", "|ms", "|us", "|pages", "|rounds", "|roles", "|votes"}) {
+             {"|size", "|s", "|ms", "|us", "|pages", "|rounds", "|roles", "|votes", "|earlier"}) {
           known.insert(name + format);
         }
       }

@@ -60,6 +60,8 @@ class Backend {
   virtual void start_all(const std::vector<NodeId>& members) = 0;
   // Starts the member at once. On a computer that is on, it starts only the Cluster service.
   virtual void start(NodeId member, Start how) = 0;
+  // Adds the note to the journal, with the cluster's own time.
+  virtual void note(const incident::ActionNote& note) = 0;
   // Calls `act`, and publishes what it has changed.
   virtual void use_power(const std::function<void(node::Power&)>& act) = 0;
   virtual node::Computers computers() const = 0;

@@ -64,7 +64,10 @@ void perform_machine_command(const BackendHost& host, Backend& backend, const st
   backend.use_power([&](node::Power& power) {
     const auto start = [&] { backend.start(order.member, order.how); };
     const int pid = child == nullptr ? 0 : child->process.pid;
-    if (const auto error = control::obey(order, power, start, name, pid)) fail(*error);
+    const auto note = [&](const std::string& option) {
+      backend.note(incident::start_note(order.member, option));
+    };
+    if (const auto error = control::obey(order, power, start, note, name, pid)) fail(*error);
   });
 }
 

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "cluster/base/units.h"
+#include "node/journal/action_journal.h"
+#include "node/journal/program_files.h"
 #include "storage/recording.h"
 #include "tools/analysis/explore/archive.h"
 #include "tools/backend/operations/store_content.h"
@@ -26,6 +28,7 @@ using scenario::Scenario;
 scenario::Session session_of(const ClusterDirectory& directory) {
   const StoreContent furthest = newest_store_content(directory);
   scenario::Session session;
+  session.journal = node::ActionJournal(directory.path()).read();
   session.bootstrap = furthest.identity.bootstrap;
   const Recovered& recovered = furthest.recovered;
   if (recovered.log_start.index() != 0) {
@@ -61,6 +64,10 @@ int record(Context& context, const Arguments& arguments) {
       scenario::record_session(session_of(context.directory()), begin_of(context, arguments));
   if (!recorded) fail(recorded.error());
   RecordedSession session = recorded.take();
+  for (const ProgramStatus& program : node::read_programs(context.directory().path())) {
+    session.remarks.push_back("The guest program of " + program.vm +
+                              " is left out, because a scenario cannot run one.");
+  }
   for (const std::string& idle : explore::remove_idle_faults(session.scenario)) {
     session.remarks.push_back("The fault \"" + idle +
                               "\" hits nothing in the simulation, and is left out.");
@@ -70,9 +77,9 @@ int record(Context& context, const Arguments& arguments) {
   if (!tried) fail(tried.error());
   const scenario::Outcome& outcome = tried.value();
   for (const std::string& remark : session.remarks) std::cerr << "failsim: " << remark << '\n';
-  for (const auto& violation : outcome.violations) {
-    std::cerr << "failsim: in virtual time: " << violation.label << ": " << violation.text << '\n';
-  }
+  const bool passes = outcome.verdict == scenario::Verdict::kPass;
+  for (const auto& violation : outcome.violations)
+    std::cerr << "failsim: The scenario does not pass: " << violation.text << '\n';
   const std::string file = (fs::path(folder) / scenario::kScenarioFile).string();
   const std::string verdict(scenario::name(outcome.verdict));
   if (context.json()) {
@@ -84,8 +91,10 @@ int record(Context& context, const Arguments& arguments) {
                                        {"remarks", std::move(remarks)}});
   } else {
     context.output().message("Recorded " + std::to_string(session.scenario.steps.size()) +
-                             " steps into " + file + "; in virtual time: " + verdict +
-                             ". Run it with: failsim scenario run " + shell_word(folder));
+                             " steps into " + file +
+                             (passes ? ". The scenario passes in virtual time. Run it"
+                                     : ". The scenario does not repeat the session. Try it") +
+                             " with: failsim scenario run " + shell_word(folder));
   }
   return static_cast<int>(outcome.verdict);
 }

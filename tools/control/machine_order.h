@@ -42,9 +42,12 @@ struct MachineOrder {
   node::Power::Shutdown shutdown = {};
 };
 
-// Performs the order, or returns why it is refused. `start` starts the member at once. `name` and
-// `pid` are for messages, and `pid` is 0 if there is no such process.
+// Performs the order, or returns why it is refused. `start` starts the member at once. `note_start`
+// gets the option of `node start` for the journal. `name` and `pid` are for messages, and `pid` is
+// 0 if there is no such process.
 std::optional<Error> obey(const MachineOrder& order, node::Power& power,
-                          const std::function<void()>& start, const std::string& name, int pid);
+                          const std::function<void()>& start,
+                          const std::function<void(const std::string&)>& note_start,
+                          const std::string& name, int pid);
 
 }  // namespace failsim::control

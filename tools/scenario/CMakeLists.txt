@@ -39,6 +39,7 @@ add_library(scenario STATIC
   run/view.cc
   scenario.cc
   session.cc
+  session_journal.cc
   setup.cc
   step_reader.cc
   virtual/simulated_cluster.cc

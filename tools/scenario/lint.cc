@@ -215,7 +215,8 @@ void Linter::check_argument(pb::Takes type, const std::string& value, const Posi
   if (type == pb::TAKES_NODE) check_node(value, position);
   if (type == pb::TAKES_VM) check_vm_name(value, position);
   if (type == pb::TAKES_TASK && value.starts_with("job(")) {
-    check_vm_name(value.substr(4, value.size() - 5), position);
+    const std::string name = value.substr(4, value.size() - 5);
+    if (!command_labels_.contains(name)) check_vm_name(name, position);
   }
 }
 

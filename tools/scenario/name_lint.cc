@@ -51,6 +51,10 @@ NameLinter::NameLinter(const Scenario& scenario) : scenario_(scenario) {
     for (const auto& [name, vm] : imported_->vms()) vms_.insert(name);
   }
   for (const Vm& vm : scenario.vms) vms_.insert(vm.name);
+  for (const Effect* effect : effects_of(scenario)) {
+    const auto* done = std::get_if<Do>(effect);
+    if (done != nullptr && !done->label.empty()) command_labels_.insert(done->label);
+  }
   for (const Step& step : scenario.steps) note_names(step.effect, vms_, labels_);
   for (const Reaction& reaction : scenario.reactions) note_names(reaction.effect, vms_, labels_);
 }
@@ -187,9 +191,12 @@ void NameLinter::check_object(const Operand& comparison, const Position& positio
     add(position, "No fault has the label \"" + shortened(object) + "\".",
         did_you_mean(object, known, "Give a fault this label."));
   }
-  if (subject == "task" && object != "last" && !parse_count(object, 1, ~std::uint64_t{0})) {
-    add(position, "A task is a number or \"last\", not \"" + shortened(object) + "\".",
-        "Write task(last).");
+  if (subject == "task" && object != "last" && !command_labels_.contains(object) &&
+      !parse_count(object, 1, ~std::uint64_t{0})) {
+    add(position,
+        "A task is a number, \"last\" or the label of a command, not \"" + shortened(object) +
+            "\".",
+        "Write task(last), or give a `do` step this label.");
   }
   if (subject == "property" && object.find('/') == std::string::npos) {
     add(position, "A property has to be named together with its object.",

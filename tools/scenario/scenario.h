@@ -99,6 +99,7 @@ struct Do {
   Action action;
   enum class Answer { kAccepted, kAny, kRefused } answer = Answer::kAccepted;
   std::string code;  // kRefused: the symbolic name, "ERROR_INVALID_STATE"; empty: any error
+  std::string label = {};  // task(LABEL) and job(LABEL) mean the task that the command has started.
 };
 struct Inject {
   fault::Order order;

@@ -1,11 +1,10 @@
-// What people did to a cluster and what broke meanwhile, as a scenario: read from the cluster's
-// log, which holds every request with its answer, every fault that was injected, and every node
-// that died or joined.
+// Turns what people did to a cluster, and what broke meanwhile, into a scenario. The requests come
+// from the Raft log, and the faults and the actions on computers from the journal
+// (session_journal.h).
 //
-// A step is recorded with what the cluster had come to when it was taken (a migration in Data
-// Transfer, a node Down, a task that had ended) rather than with the time alone, so that it is
-// taken at the same moment where things are faster or slower. At the end, every task has to come
-// out as it did.
+// A step has its true time, and also waits for what had happened since the previous step, such as
+// the end of a task. It is therefore taken at the same moment where things are slower. At the end,
+// every task has to come out as it did.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +14,7 @@
 #include "cluster/base/durable.h"
 #include "cluster/base/error.h"
 #include "cluster/proto/state.pb.h"
+#include "node/incident/action_log.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::scenario {
@@ -22,6 +22,7 @@ namespace failsim::scenario {
 struct Session {
   pb::Bootstrap bootstrap;
   std::vector<EntryPtr> entries;  // the log from its first entry, as far as it is agreed
+  incident::ActionLog journal;
 };
 
 struct RecordedSession {

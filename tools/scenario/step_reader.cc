@@ -70,6 +70,8 @@ std::optional<Effect> StepReader::action(Mapping& step) {
   Effect command = parsed.take();
   if (auto* inject = std::get_if<Inject>(&command)) {
     inject->label = step.text("label").value_or("");
+  } else if (auto* done = std::get_if<Do>(&command)) {
+    done->label = step.text("label").value_or("");
   } else {
     only_beside(step, "label", "fault");
   }

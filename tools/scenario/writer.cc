@@ -210,6 +210,7 @@ void Writer::vms() {
 void Writer::add_effect(const Effect& effect, Entries& entries) const {
   if (const auto* done = std::get_if<Do>(&effect)) {
     entries.emplace_back("do", action_text(done->action));
+    if (!done->label.empty()) entries.emplace_back("label", done->label);
     if (done->answer == Do::Answer::kAny) entries.emplace_back("answer", "any");
     if (done->answer == Do::Answer::kRefused) {
       entries.emplace_back("refused", done->code.empty() ? "any" : done->code);

@@ -1,283 +1,264 @@
-// A session becomes a scenario that goes the same way.
+// A session becomes a scenario that goes the same way. Each session is itself played in simulation.
 #include "tools/scenario/session.h"
 
 #include <algorithm>
+#include <stdexcept>
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
-#include "cluster/property/clusprop.h"
-#include "tests/tools/backend/simulation/story.h"
-#include "tools/backend/simulation/injector.h"
-#include "tools/scenario/lint.h"
-#include "tools/scenario/requests.h"
+#include "cluster/base/random.h"
+#include "cluster/state/outages.h"
+#include "tools/backend/simulation/world.h"
+#include "tools/scenario/fault_text.h"
+#include "tools/scenario/folder.h"
 #include "tools/scenario/virtual/virtual_run.h"
 #include "tools/scenario/yaml.h"
 
 namespace failsim::scenario {
 namespace {
 
-// People at a cluster in virtual time; its log is what a session is recorded from.
-class SessionStory : public sim::Story {
- protected:
-  void SetUp() override {
-    begin();
-    injector_ = std::make_unique<sim::Injector>(world(), 5);
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using testing::StartsWith;
+using Lines = std::vector<std::string>;
+
+// Takes what `scenario record` reads from a cluster.
+class Played final : public Spectator {
+ public:
+  explicit Played(const std::string& yaml) {
+    const Loaded loaded = read_scenario("s.yaml", yaml, "");
+    if (!loaded.problems.empty()) throw std::invalid_argument(loaded.problems.front());
+    const VirtualRunOptions options{.spectator = this, .evidence = &evidence};
+    for (const auto& violation : run_virtual(*loaded.scenario, options).violations)
+      violations.push_back(violation.label + ": " + violation.text);
   }
 
-  // What the launcher does for `failsim fault inject`: it breaks something, and tells.
-  void inject(const std::string& line) {
-    const auto id = injector_->inject(fault::parse_order(line).take());
-    ASSERT_TRUE(id.ok()) << id.error().message;
-    note(id.value(), line, pb::Request::NoteFault::INJECTED);
-  }
-  void note(std::uint64_t fault, const std::string& line, pb::Request::NoteFault::What what,
-            const std::string& by = "") {
-    pb::Request request;
-    pb::Request::NoteFault& told = *request.mutable_note_fault();
-    told.set_fault(fault);
-    told.set_order(line);
-    told.set_what(what);
-    told.set_by(by);
-    EXPECT_EQ(ask(request).code(), 0u);
+  void seated(sim::World& world, sim::Injector&, VirtualActions&) override { world_ = &world; }
+  void stepped() override {}
+  void ended(const Outcome&) override {
+    session.bootstrap = world_->bootstrap();
+    session.journal = world_->actions();
+    const raft::Raft& log = world_->furthest()->log();
+    for (Index index = 1; index <= log.commit_index(); ++index)
+      session.entries.push_back(log.entry(index));
   }
 
-  RecordedSession record(std::int64_t since = 0) {
-    Session session;
-    session.bootstrap = world().bootstrap();
-    const Member& member = world().member(leader());
-    for (Index index = 1; index <= member.log().commit_index(); ++index) {
-      session.entries.push_back(member.log().entry(index));
+  // A blackout or a freeze without a restart may be too short to be an outage in both runs.
+  std::map<std::string, Lines> causes_of_restarts() const {
+    std::map<std::string, Lines> causes;
+    for (const auto& [name, vm] : evidence.state.vms()) {
+      for (const pb::Outage& outage : vm->outages()) {
+        if (outage.restarted()) causes[name].emplace_back(kOutageCauseNames[outage.cause()]);
+      }
     }
-    auto recorded = record_session(session, since);
-    EXPECT_TRUE(recorded.ok()) << (recorded.ok() ? "" : recorded.error().message);
-    return recorded.ok() ? recorded.take() : RecordedSession();
-  }
-  static std::string step(const RecordedSession& session, std::size_t number) {
-    const Effect& effect = session.scenario.steps.at(number).effect;
-    if (const auto* done = std::get_if<Do>(&effect)) return to_text(done->action);
-    if (const auto* injected = std::get_if<Inject>(&effect)) return fault::to_text(injected->order);
-    if (const auto* expected = std::get_if<Expect>(&effect)) return to_text(expected->condition);
-    return "";
-  }
-  // As a file it is fine, and it passes.
-  static void expect_passes(const RecordedSession& session) {
-    const std::string yaml = to_yaml(session.scenario);
-    SCOPED_TRACE(yaml);
-    Reading reading = read_yaml(yaml);
-    for (const Problem& problem : reading.problems) ADD_FAILURE() << to_line("s", problem);
-    ASSERT_TRUE(reading.scenario.has_value());
-    for (const Problem& problem : lint(*reading.scenario)) ADD_FAILURE() << to_line("s", problem);
-    const Outcome outcome = run_virtual(*reading.scenario);
-    for (const auto& violation : outcome.violations) {
-      ADD_FAILURE() << violation.label << ": " << violation.text;
-    }
+    return causes;
   }
 
-  std::unique_ptr<sim::Injector> injector_;
+  Session session;
+  incident::Evidence evidence;
+  Lines violations;
+
+ private:
+  sim::World* world_ = nullptr;
 };
 
-TEST_F(SessionStory, OfAMigrationAndADeadNodeGoesTheSameWay) {
-  run_vm("web", 1);
-  const pb::Reply migration = migrate("web", 2);
-  wait_for_task(migration.task());
-  world().kill(2, sim::World::Evidence::kReported);
-  wait("it is restarted", [this] { return leader() != kNoNode && executes("web", owner("web")); });
-  world().start(2);
-  wait("the node is back", [this] { return state().node(2)->state() == pb::NODE_UP; });
-  set_dword("cluster", "", "SameSubnetThreshold", 5);
-
-  const RecordedSession session = record();
-  EXPECT_EQ(session.remarks, std::vector<std::string>());
-  EXPECT_EQ(session.scenario.topology.nodes, 3u);
-  EXPECT_TRUE(session.scenario.vms.empty()) << "it was created in the session";
-  EXPECT_TRUE(step(session, 0).starts_with("vm create web")) << step(session, 0);
-  EXPECT_EQ(step(session, 1), "migrate web --to node-2");
-  EXPECT_EQ(step(session, 2), "node kill node-2");
-  EXPECT_EQ(step(session, 3), "node start node-2 --no-wait");
-  EXPECT_EQ(step(session, 4), "property set cluster SameSubnetThreshold 5");
-  EXPECT_EQ(step(session, 5), "task(1).result == Success");
-  EXPECT_EQ(step(session, 6), "task(2).result == Success");
-  expect_passes(session);
+std::string yaml_of(const Lines& steps, std::uint64_t seed = 7) {
+  std::string text =
+      "failsim: 2\nnodes: 3\nleader: node-3\nrecovery: 0s\nseed: " + std::to_string(seed) +
+      "\nvms:\n  web: {memory: 64MiB, modelled: true, dirty-rate: 1MiB/s, owner: node-1}\nsteps:\n "
+      " - pause: 2s\n";
+  for (const std::string& step : steps) text += "  - " + step + "\n";
+  return text;
 }
 
-TEST_F(SessionStory, AFaultOfALinkDoesNotExplainADeadProcess) {
-  run_vm("Büro 1", 1);
-  inject("link-delay node-2->node-1 min=1ms for=60s");
-  world().kill(2, sim::World::Evidence::kReported);
-  wait("it is missed", [this] { return state().node(2)->state() == pb::NODE_DOWN; });
-  world().start(2);
-  wait("the node is back", [this] { return state().node(2)->state() == pb::NODE_UP; });
-
-  const RecordedSession session = record();
-  EXPECT_EQ(step(session, 2), "node kill node-2");
-  EXPECT_EQ(step(session, 3), "node start node-2 --no-wait");
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, ALaterFreezeDoesNotExplainARestart) {
-  run_vm("web", 1);
-  const NodeId node = leader() == 3 ? 2 : 3;
-  world().kill(node, sim::World::Evidence::kReported);
-  wait("it is missed", [&] { return state().node(node)->state() == pb::NODE_DOWN; });
-  world().start(node);
-  wait("the node is back", [&] { return state().node(node)->state() == pb::NODE_UP; });
-  inject("freeze " + node_name(node) + " for=2s");
-
-  const RecordedSession session = record();
-  EXPECT_EQ(step(session, 1), "node kill " + node_name(node));
-  EXPECT_EQ(step(session, 2), "node start " + node_name(node) + " --no-wait");
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, DoesNotWaitForANodeToBeDownAfterItsFaultHasEnded) {
-  run_vm("web", 1);
-  const NodeId node = leader() == 3 ? 2 : 3;
-  const std::string line = "freeze " + node_name(node) + " for=60s";
-  inject(line);
-  wait("it is missed", [&] { return state().node(node)->state() == pb::NODE_DOWN; });
-  // The launcher reports the end of the fault before the node has joined again.
-  note(1, line, pb::Request::NoteFault::EXPIRED);
-  pass(kSecond);
-  EXPECT_NE(migrate("web", 1).code(), 0u);
-
-  const RecordedSession session = record();
-  ASSERT_EQ(step(session, 2), "migrate web --to node-1");
-  EXPECT_FALSE(session.scenario.steps[2].when.has_value());
-}
-
-TEST_F(SessionStory, KeepsTheMomentOfAFaultInAMigration) {
-  run_vm("web", 1);
-  const pb::Reply migration = migrate("web", 2, slow());
-  wait("pages are sent",
-       [this] { return migration_state("web") == MigrationState::kDataTransfer; });
-  inject("kill node-2 for=5s");
-  wait_for_task(migration.task());
-
-  const RecordedSession session = record();
-  ASSERT_EQ(step(session, 2), "kill node-2 for=5s");
-  const Step& kill = session.scenario.steps[2];
-  ASSERT_TRUE(kill.when.has_value());
-  EXPECT_NE(to_text(*kill.when).find("migration(web).state == DataTransfer"), std::string::npos);
-  EXPECT_FALSE(kill.at.has_value()) << "the phase says when";
-  const auto steps = session.scenario.steps.size();
-  EXPECT_NE(step(session, steps - 2).find("task(2).result == "), std::string::npos);
-  EXPECT_NE(step(session, steps - 2), "task(2).result == Success");
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, QuotesATextWithQuotesAndLineBreaks) {
-  run_vm("web", 1);
-  const Action quoted{"property set", {"cluster", "Description", "a \"b\"\nc"}, {}};
-  EXPECT_EQ(ask(request_of(quoted, 3, nullptr).take()).code(), 0u);
-
-  const RecordedSession session = record();
-  expect_passes(session);
-  const Reading reading = read_yaml(to_yaml(session.scenario));
-  ASSERT_TRUE(reading.scenario.has_value());
-  EXPECT_EQ(*actions_of(*reading.scenario).back(), quoted);
-}
-
-TEST_F(SessionStory, KeepsWhatWasRefused) {
-  run_vm("web", 1);
-  EXPECT_NE(ask(request_of({"vm start", {"web"}, {}}, 3, nullptr).take()).code(), 0u);
-  const RecordedSession session = record();
-  EXPECT_EQ(step(session, 1), "vm start web");
-  const Do& done = std::get<Do>(session.scenario.steps[1].effect);
-  EXPECT_EQ(done.answer, Do::Answer::kRefused);
-  EXPECT_EQ(done.code, "VM_E_VM_RUNNING");
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, ExpectsAMigrationToTheOwnerToSucceed) {
-  run_vm("web", 1);
-  EXPECT_NE(migrate("web", 1).code(), 0u);
-  const RecordedSession session = record();
-  EXPECT_EQ(step(session, 1), "migrate web --to node-1");
-  EXPECT_EQ(std::get<Do>(session.scenario.steps[1].effect).answer, Do::Answer::kAccepted);
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, WritesAReportedPowerFailureAsAKill) {
-  run_vm("web", 1);
-  inject("power-off node-1 for=60s");
-  wait("it is restarted", [this] {
-    return leader() != kNoNode && owner("web") != 1 && executes("web", owner("web"));
-  });
-  const RecordedSession session = record();
-  EXPECT_TRUE(step(session, 1).starts_with("kill node-1")) << step(session, 1);
-  expect_passes(session);
-}
-
-TEST_F(SessionStory, BeginsWithWhatWasThereBefore) {
-  run_vm("web", 1);
-  set_dword("cluster", "", "SameSubnetThreshold", 5);
-  pass(kSecond);
-  std::int64_t before = 0;
-  for (const auto& [number, event] : state().events()) {
-    before = std::max(before, event->wall_time_ns());
+// Records the session, checks that the replay agrees with it, and returns the recording.
+RecordedSession replayed(const Played& played, std::int64_t since = 0) {
+  EXPECT_THAT(played.violations, IsEmpty());
+  RecordedSession recorded = record_session(played.session, since).take();
+  const std::string yaml = to_yaml(recorded.scenario);
+  const Played replay(yaml);
+  EXPECT_THAT(replay.violations, IsEmpty()) << yaml;
+  if (since == 0) {
+    EXPECT_EQ(replay.causes_of_restarts(), played.causes_of_restarts()) << yaml;
   }
-  migrate("web", 2);
-  wait("it runs there", [this] { return executes("web", 2); });
-  pass(kSecond);
-
-  const RecordedSession session = record(before + 1);
-  ASSERT_EQ(session.scenario.vms.size(), 1u);
-  EXPECT_EQ(session.scenario.vms[0].owner, "node-1");
-  EXPECT_EQ(step(session, 0), "migrate web --to node-2");
-  EXPECT_EQ(step(session, 1), "task(2).result == Success") << "creating it was the first";
-  expect_passes(session);
+  return recorded;
 }
 
-TEST_F(SessionStory, WithoutAnythingDoneIsNone) {
-  Session session;
-  session.bootstrap = world().bootstrap();
-  EXPECT_EQ(record_session(session).error().code, Code::kNotFound);
-  pb::LogEntry later;
-  later.set_index(7);
-  session.entries.push_back(std::make_shared<const pb::LogEntry>(later));
+RecordedSession replayed(const Lines& steps) {
+  return replayed(Played(yaml_of(steps)));
+}
+
+// Leaves out the creation of the VM, and the expectations.
+Lines actions_in(const RecordedSession& recorded) {
+  Lines lines;
+  for (const Step& step : recorded.scenario.steps) {
+    const auto* done = std::get_if<Do>(&step.effect);
+    if (done != nullptr && done->action.verb != "vm create") lines.push_back(to_text(done->action));
+    if (const auto* inject = std::get_if<Inject>(&step.effect))
+      lines.push_back(fault_text(inject->order));
+    if (const auto* heal = std::get_if<Heal>(&step.effect)) lines.push_back("heal " + heal->label);
+  }
+  return lines;
+}
+
+TEST(Session, OfAMigrationAndADeadNodeGoesTheSameWay) {
+  const RecordedSession recorded =
+      replayed({"do: migrate web --to node-2", "pause: 3s", "do: node kill node-2", "pause: 3s",
+                "do: node start node-2", "do: property set cluster SameSubnetThreshold 5"});
+  EXPECT_THAT(recorded.remarks, IsEmpty());
+  EXPECT_THAT(actions_in(recorded), ElementsAre("migrate web --to node-2", "node kill node-2",
+                                                "node start node-2 --no-wait",
+                                                "property set cluster SameSubnetThreshold 5"));
+  EXPECT_THAT(to_yaml(recorded.scenario), HasSubstr("task(step-2).result == Success"));
+}
+
+TEST(Session, DatesFaultsTrulyWithoutQuorum) {
+  const RecordedSession recorded = replayed(
+      {"fault: link-cut node-1<->node-2", "pause: 2s", "fault: link-cut node-1<->node-3",
+       "pause: 2s", "fault: link-cut node-2<->node-3", "pause: 25s", "heal: all", "pause: 10s"});
+  const std::vector<Step>& steps = recorded.scenario.steps;
+  EXPECT_EQ(steps.at(4).at.value() - steps.at(3).at.value(), 25 * kSecond);
+}
+
+TEST(Session, StartsANodeThatAFaultHasKilled) {
+  const RecordedSession recorded =
+      replayed({"do: migrate web --to node-2 --fault 'kill target' --during transfer", "pause: 3s",
+                "do: node start node-2", "do: migrate web --to node-2", "pause: 3s"});
+  EXPECT_THAT(actions_in(recorded),
+              ElementsAre("migrate web --to node-2", StartsWith("kill node-2"),
+                          "node start node-2 --no-wait", "migrate web --to node-2"));
+}
+
+TEST(Session, RefersToTasksByTheirStep) {
+  const RecordedSession recorded =
+      replayed({"do: node drain node-1", "pause: 3s", "do: node resume node-1",
+                "do: migrate web --to node-1 --bandwidth 1MiB/s", "pause: 2s",
+                "do: task cancel job(web)", "pause: 2s"});
+  EXPECT_THAT(to_yaml(recorded.scenario), HasSubstr("task(step-4).result == Cancelled"));
+}
+
+TEST(Session, RecordsAStopAsOneStep) {
+  EXPECT_THAT(
+      actions_in(replayed({"do: node stop node-1", "pause: 2s", "do: node start node-1",
+                           "do: node restart node-2", "pause: 2s", "do: cluster stop", "pause: 2s",
+                           "do: cluster start", "pause: 2s", "do: down", "do: up", "pause: 5s"})),
+      ElementsAre("node stop node-1 --force", "node start node-1 --no-wait",
+                  "node restart node-2 --force", "cluster stop", "node start node-1 --no-wait",
+                  "node start node-2 --no-wait", "node start node-3 --no-wait", "down", "up"));
+}
+
+TEST(Session, NamesWhatARoleHasHit) {
+  EXPECT_THAT(actions_in(replayed({"fault: link-delay leader<->owner(web) min=1ms for=1s",
+                                   "fault: freeze leader for=2s", "pause: 8s"})),
+              ElementsAre("link-delay node-1<->node-3 min=1ms for=1s", "freeze node-3 for=2s"));
+}
+
+TEST(Session, QuotesATextWithQuotesAndLineBreaks) {
+  const RecordedSession recorded =
+      replayed({R"(do: "property set cluster Description 'a \"b\"\nc'")"});
+  EXPECT_EQ(actions_of(recorded.scenario).back()->words.back(), "a \"b\"\nc");
+}
+
+TEST(Session, KeepsWhatWasRefused) {
+  const RecordedSession recorded = replayed({"{do: vm start web, refused: any}"});
+  EXPECT_EQ(std::get<Do>(recorded.scenario.steps.at(1).effect).code, "VM_E_VM_RUNNING");
+}
+
+TEST(Session, ExpectsAMigrationToTheOwnerToSucceed) {
+  const RecordedSession recorded =
+      replayed({"{do: migrate web --to node-1, answer: any}", "pause: 1s"});
+  EXPECT_THAT(to_yaml(recorded.scenario), Not(HasSubstr("refused")));
+}
+
+TEST(Session, WritesAReportedPowerFailureAsAKill) {
+  Played played(yaml_of({"fault: kill node-1 for=60s", "pause: 5s"}));
+  const incident::ActionLog journal = std::exchange(played.session.journal, {});
+  for (incident::ActionNote note : journal.notes()) {
+    if (note.action.fault != 0) note.action.line = "power-off node-1 evidence=reported";
+    played.session.journal.add(note);
+  }
+  EXPECT_THAT(actions_in(replayed(played)), ElementsAre(StartsWith("kill node-1")));
+}
+
+TEST(Session, BeginsWithWhatWasThereBefore) {
+  const Played played(yaml_of({"do: migrate web --to node-2", "pause: 3s"}));
+  const RecordedSession recorded = replayed(played, played.evidence.now_ns - 4 * kSecond);
+  ASSERT_EQ(recorded.scenario.vms.size(), 1U);
+  EXPECT_EQ(recorded.scenario.vms[0].owner, "node-1");
+  EXPECT_THAT(actions_in(recorded), ElementsAre("migrate web --to node-2"));
+}
+
+TEST(Session, SaysThatAFaultBeganBeforeTheRecording) {
+  const Played played(yaml_of({"fault: link-delay node-1->node-2 min=1ms", "pause: 5s",
+                               "do: migrate web --to node-2", "pause: 3s"}));
+  EXPECT_THAT(replayed(played, played.evidence.now_ns - 4 * kSecond).remarks,
+              Contains(HasSubstr("began before the recording")));
+}
+
+TEST(Session, WithoutAnythingDoneIsNone) {
+  Session session = Played(yaml_of({})).session;
+  EXPECT_EQ(record_session(session, kNever - 1).error().code, Code::kNotFound);
+  session.entries.erase(session.entries.begin());
   EXPECT_EQ(record_session(session).error().code, Code::kInvalidData);
 }
 
-class FailpointSession : public SessionStory {
- protected:
-  // A failpoint kills the target node of a migration, and the supervisor reports the kill.
-  void SetUp() override {
-    SessionStory::SetUp();
-    run_vm("web", 1);
-    inject("failpoint target.transfer.after-persist terms=1*kill for=60s");
-    const pb::Reply migration = migrate("web", 3);
-    wait_for_task(migration.task());
-    faults_ = injector_->list();
-    ASSERT_EQ(faults_.size(), 2u);
-    note(faults_[1].id, faults_[1].order, pb::Request::NoteFault::INJECTED, "failpoint");
-  }
-
-  void heal(const sim::ActiveFault& fault) {
-    EXPECT_FALSE(injector_->heal(fault.id).has_value());
-    note(fault.id, fault.order, pb::Request::NoteFault::HEALED);
-  }
-
-  void expect_only_the_failpoint_is_injected() {
-    wait("the node is back", [this] { return state().node(3)->state() == pb::NODE_UP; });
-    wait_for_task(migrate("web", 3).task());
-    const RecordedSession session = record();
-    const auto injects = [](const Step& one) { return std::holds_alternative<Inject>(one.effect); };
-    EXPECT_EQ(std::ranges::count_if(session.scenario.steps, injects), 1);
-    expect_passes(session);
-  }
-
-  std::vector<sim::ActiveFault> faults_;
-};
-
-TEST_F(FailpointSession, TheKillIsNoSecondFault) {
-  for (const sim::ActiveFault& fault : faults_) heal(fault);
-  expect_only_the_failpoint_is_injected();
+TEST(Session, DoesNotInjectWhatAFailpointCauses) {
+  const RecordedSession recorded = replayed(
+      {"fault: failpoint target.transfer.after-persist terms=1*kill", "do: migrate web --to node-2",
+       "pause: 3s", "heal: all", "pause: 3s", "do: migrate web --to node-2", "pause: 3s"});
+  EXPECT_THAT(actions_in(recorded), Not(Contains(StartsWith("kill"))));
 }
 
-TEST_F(FailpointSession, TheKillCanBeHealedAlone) {
-  heal(faults_[1]);
-  expect_only_the_failpoint_is_injected();
+// Draws what a person might do, with a second or more between the actions.
+std::string drawn_session(std::uint64_t seed) {
+  Random random(seed);
+  const auto node = [&random] { return node_name(static_cast<NodeId>(1 + random.below(3))); };
+  const auto attempt = [](const std::string& command) {
+    return "{do: " + command + ", answer: any}";
+  };
+  const auto pause = [&random](std::uint64_t least) {
+    return "pause: " + std::to_string(least + random.below(4)) + "s";
+  };
+  Lines steps = {
+      "do: vm create db --memory 128MiB --modelled --dirty-rate 1MiB/s --owner node-2 --start",
+      pause(1)};
+  for (std::uint64_t left = 2 + random.below(4); left > 0; --left) {
+    const std::string one = node();
+    const std::string move =
+        std::string("migrate ") + (random.below(2) == 0 ? "web" : "db") + " --to " + one;
+    const std::vector<Lines> episodes = {
+        {attempt(move)},
+        {attempt(move + " --bandwidth 4MiB/s"), pause(2), attempt("migrate cancel web"),
+         attempt("migrate cancel db")},
+        {attempt(move + " --bandwidth 4MiB/s"), pause(2), "fault: kill " + one, pause(6),
+         "do: node start " + one, "heal: all"},
+        {attempt("node drain " + one), pause(3), attempt("node resume " + one)},
+        {"do: node kill " + one, pause(6), "do: node start " + one},
+        {"do: node stop " + one + " --force", pause(2), "do: node start " + one},
+        {"fault: isolate " + one, pause(8), "heal: all"},
+        {"fault: power-off " + one + " for=8s", pause(9)},
+        {"fault: link-cut node-1<->node-2,node-3", pause(8), "fault: link-cut node-2<->node-3",
+         pause(20), "heal: all"}};
+    std::ranges::copy(episodes[random.below(episodes.size())], std::back_inserter(steps));
+    steps.push_back(pause(6));
+  }
+  // A quarantine would make the later starts of a node fail.
+  return yaml_of(steps, seed) + "settings: {QuarantineThreshold: 100}\n";
 }
+
+class DrawnSession : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(DrawnSession, GoesTheSameWay) {
+  const std::string yaml = drawn_session(GetParam());
+  SCOPED_TRACE(yaml);
+  EXPECT_THAT(replayed(Played(yaml)).remarks, IsEmpty());
+}
+
+INSTANTIATE_TEST_SUITE_P(Quick, DrawnSession, testing::Range<std::uint64_t>(1, 11));
+INSTANTIATE_TEST_SUITE_P(Deep, DrawnSession, testing::Range<std::uint64_t>(11, 201));
 
 }  // namespace
 }  // namespace failsim::scenario

@@ -8,6 +8,7 @@
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "node/api/interception.h"
+#include "storage/posix_file.h"
 #include "tools/backend/client/cluster_view.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/control.h"
@@ -136,10 +137,7 @@ bool SupervisedCluster::has_exited(NodeId member) const {
 
 // On a full disk, the node could not log the cause, and its last line is an older one.
 std::string SupervisedCluster::last_log_line(NodeId member) const {
-  constexpr std::uintmax_t kNearlyFullBytes = kMebibyte / 4;
-  std::error_code unknown;
-  const fs::space_info space = fs::space(directory_.node(member), unknown);
-  if (!unknown && space.capacity != 0 && space.available < kNearlyFullBytes)
+  if (is_disk_full(directory_.node(member)))
     return "There is no space left on the disk of " + directory_.path().string() + ".";
   return last_line(directory_.node_log(member));
 }

@@ -29,7 +29,9 @@ FaultTeller::FaultTeller(ClusterDirectory directory, ClusterDescription descript
 
 FaultTeller::~FaultTeller() = default;
 
-void FaultTeller::tell(const json::object& note) {
+void FaultTeller::tell(json::object note) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  note["time_ms"] = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
   const std::lock_guard lock(mutex_);
   untold_.push_back(json::serialize(note));
   if (untold_.size() > kUntoldMax) untold_.pop_front();

@@ -23,7 +23,7 @@ class FaultTeller {
   FaultTeller& operator=(const FaultTeller&) = delete;
 
   // Returns at once.
-  void tell(const json::object& note);
+  void tell(json::object note);
   // Ends the thread as soon as the request under way has been answered.
 
  private:

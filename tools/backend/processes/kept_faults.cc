@@ -46,6 +46,7 @@ void KeptFaults::inject(std::uint64_t id, const control::FaultPart& part, const 
   write(added);
   incident::ActionNote injection = incident::injection_note(id, part.order, part.node);
   injection.is_kept = true;
+  injection.is_by_failpoint = by == "failpoint";
   tell("injected", added.fault, injection);
 }
 

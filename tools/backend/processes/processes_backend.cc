@@ -8,6 +8,7 @@
 #include "cluster/request/typed.h"
 #include "node/base/endings.h"
 #include "node/journal/action_journal.h"
+#include "storage/posix_file.h"
 #include "tools/backend/initial_state.h"
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/processes/cluster_network.h"
@@ -33,6 +34,7 @@ class ProcessesBackend final : public Backend {
 
   void start_all(const std::vector<NodeId>& members) override;
   void start(NodeId node, Start how) override;
+  void note(const incident::ActionNote& note) override { host_.note(note); }
   void use_power(const std::function<void(node::Power&)>& act) override { act(computers_.power()); }
   node::Computers computers() const override { return computers_.statuses(); }
   std::vector<RunningChild> running() const override { return children_.running().children; }
@@ -156,7 +158,8 @@ void ProcessesBackend::note_fault(const json::object& note) const {
     return host_.note(fault_note(incident::ActionNote::What::kHealed, id));
   incident::ActionNote began =
       incident::injection_note(id, fault::parse_order(plain(note.at("order"))).value());
-  if (note.at("by") != "failpoint") began.action.start_ns = fault_command_began_ns_;
+  began.is_by_failpoint = note.at("by") == "failpoint";
+  if (!began.is_by_failpoint) began.action.start_ns = fault_command_began_ns_;
   host_.note(began);
 }
 
@@ -217,8 +220,10 @@ void ProcessesBackend::child_ended(const Child& ended, int status) {
   if (host_.is_stopping()) return;
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   if (exit_status != node::kExitRejoins && !options_.directory.is_evicted(child.node)) {
-    host_.note(action_note(incident::Action::Kind::kExit,
-                           child.node == 0 ? fault::kVolumeEnd : child.node, describe_end(status)));
+    const bool lacks_space = exit_status > 0 && is_disk_full(options_.directory.path());
+    host_.note(action_note(
+        incident::Action::Kind::kExit, child.node == 0 ? fault::kVolumeEnd : child.node,
+        describe_end(status) + std::string(lacks_space ? incident::kBecauseDiskIsFull : "")));
   }
   const bool is_silent =
       faults_ && faults_->faults().child_ended(child.name, child.pid, exit_status);

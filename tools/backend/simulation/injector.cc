@@ -40,7 +40,7 @@ Injector::Injector(World& world, std::uint64_t seed)
         // Of a failpoint: refused when, for example, the node is dead already.
         const Result<fault::Order> order = fault::parse_order(line, world_.names());
         assert(order.ok());
-        const Result<FaultId> injected = inject(order.value());
+        const Result<FaultId> injected = inject(order.value(), true);
         if (!injected) {
           world_.trace().note(world_.now(), kNoNode, "refused", {}, injected.error().message);
         }
@@ -143,7 +143,7 @@ control::HealthyVotes Injector::healthy_votes() const {
 
 // ---- Faults -------------------------------------------------------------------------------------
 
-Result<FaultId> Injector::inject(const fault::Order& order) {
+Result<FaultId> Injector::inject(const fault::Order& order, bool is_by_failpoint) {
   if (const auto error = fault::network_refused(order, layout())) return *error;
   Result<Hit> resolved = resolve(order);
   if (!resolved) return resolved.error();
@@ -171,7 +171,9 @@ Result<FaultId> Injector::inject(const fault::Order& order) {
     keep(id, order, hit, weakened, undo.take());
     in_force_.at(id).told = told;
   }
-  world_.note({.action = {.fault = id, .line = to_text(order), .nodes = hit.nodes, .links = hit.links}});
+  world_.note(
+      {.action = {.fault = id, .line = to_text(order), .nodes = hit.nodes, .links = hit.links},
+       .is_by_failpoint = is_by_failpoint});
   if (!is_in_force(id)) world_.note(fault_note(incident::ActionNote::What::kHealed, id));
   if (listener_.injected) listener_.injected(id, order, hit, weakened);
   return id;

@@ -49,7 +49,7 @@ class Injector : private fault::Surroundings {
   // is down (kNodeDown), a fault that would do nothing
   // (kInvalidParameter), one that the quorum does not survive (kInvalidState).
   // The number is new for each fault; one that has nothing to undo is over at once.
-  Result<FaultId> inject(const fault::Order& order);
+  Result<FaultId> inject(const fault::Order& order, bool is_by_failpoint = false);
   // An active fault now ends after this time.
   void renew(FaultId id, Duration lease);
   // kNotFound if no such fault is in force.

@@ -145,6 +145,7 @@ void SimulatedFaults::note(pb::Request::NoteFault::What what, sim::FaultId id) {
   added.set_fault(id);
   added.set_order(fault::to_text(active_.at(id).order));
   added.set_by(active_.at(id).by);
+  added.set_time_ns(world_.wall_time());
   host_.say("fault " + std::to_string(id) + " " +
             failsim::folded(pb::Request::NoteFault::What_Name(what)) + ": " + added.order());
   world_.queue().after(0, [this] { send_next_note(); });  // A failpoint injects during a step.

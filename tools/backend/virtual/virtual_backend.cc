@@ -43,6 +43,7 @@ class VirtualBackend final : public Backend, private sim::ProcessListener {
 
   void start_all(const std::vector<NodeId>& members) override;
   void start(NodeId member, Start how) override;
+  void note(const incident::ActionNote& note) override { world_.note(note); }
   void use_power(const std::function<void(node::Power&)>& act) override;
   node::Computers computers() const override;
   std::vector<RunningChild> running() const override;

@@ -85,8 +85,9 @@ scenario::Condition observable_condition(Result<scenario::Condition> parsed) {
                  "Wait for: not cluster.quorum");
     }
     const scenario::Field* field = scenario::find_field(operand->subject, operand->field);
-    const bool needs_scenario = operand->subject == "answer" || operand->subject == "fault" ||
-                                (operand->subject == "task" && operand->object == "last");
+    const bool needs_scenario =
+        operand->subject == "answer" || operand->subject == "fault" ||
+        (operand->subject == "task" && !parse_count(operand->object, 1, UINT64_MAX));
     if (!needs_scenario && (field == nullptr || !field->is_virtual_only)) continue;
     fail_usage(to_text(*operand) + " exists only in " +
                    (needs_scenario ? "a scenario." : "the simulation."),

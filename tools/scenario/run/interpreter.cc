@@ -25,6 +25,16 @@ bool reads_quorum_event(const Condition* condition) {
   });
 }
 
+// Replaces job(LABEL). The backend resolves job(VM).
+Action with_task_numbers(Action action, const View& view) {
+  for (std::string& word : action.words) {
+    if (!word.starts_with("job(")) continue;
+    const std::string name = word.substr(4, word.size() - 5);
+    if (view.task_number(name) != name) word = view.task_number(name);
+  }
+  return action;
+}
+
 }  // namespace
 
 Interpreter::Interpreter(const Scenario& scenario, Backend& backend, InterpreterOptions options)
@@ -224,16 +234,17 @@ void Interpreter::react(const Reaction& reaction) {
   ++transcript_.coverage["reaction"];
   transcript_.lead_up.add(elapsed(), reaction.effect);
   if (const auto* done = std::get_if<Do>(&reaction.effect)) {
-    backend_.perform(done->action, [this, done, &reaction](const pb::Reply& reply) {
-      check_reply(*done, reply, reaction.position);
-    });
+    backend_.perform(with_task_numbers(done->action, view_),
+                     [this, done, &reaction](const pb::Reply& reply) {
+                       check_reply(*done, reply, reaction.position);
+                     });
   } else {
     std::visit([&](const auto& effect) { perform(effect, reaction.position); }, reaction.effect);
   }
 }
 
 bool Interpreter::check_reply(const Do& done, const pb::Reply& reply, const Position& position) {
-  view_.answered(reply);
+  view_.answered(reply, done.label);
   const auto code = static_cast<Code>(reply.code());
   ++transcript_.coverage["answer " + done.action.verb + " " + code_name(code)];
   return report(position, judge(done, code, reply.message(), now_text()));
@@ -243,7 +254,7 @@ bool Interpreter::perform(const Do& done, const Position& position) {
   const auto reply = std::make_shared<std::optional<pb::Reply>>();
   const auto has_reply = [&reply] { return reply->has_value(); };
   const bool needs_reply = done.answer != Do::Answer::kAny;
-  backend_.perform(done.action,
+  backend_.perform(with_task_numbers(done.action, view_),
                    [this, reply, needs_reply, &done, &position](const pb::Reply& given) {
                      *reply = given;
                      if (!needs_reply) check_reply(done, given, position);

@@ -80,9 +80,14 @@ std::string View::names_of(std::string_view subject) const {
   return names;
 }
 
-void View::answered(const pb::Reply& reply) {
+void View::answered(const pb::Reply& reply, const std::string& label) {
   answer_ = reply;
-  if (reply.code() == 0 && reply.task() != 0) last_task_ = reply.task();
+  if (reply.code() == 0 && reply.task() != 0) tasks_[label] = tasks_["last"] = reply.task();
+}
+
+std::string View::task_number(const std::string& word) const {
+  const auto task = tasks_.find(word);
+  return task == tasks_.end() ? word : std::to_string(task->second);
 }
 
 std::string View::node_or_none(NodeId node) const {
@@ -108,9 +113,8 @@ View::Text View::look(std::string_view subject, const std::string& object,
   if (known->is_virtual_only) return cluster_.internal_field(object, field);
   if (known->of != nullptr) {
     if (state() == nullptr) return std::nullopt;
-    const bool is_last_task = subject == "task" && object == "last";
     return read_field(*known, cluster_.snapshot_for(*known),
-                      is_last_task ? std::to_string(last_task_) : object);
+                      subject == "task" ? task_number(object) : object);
   }
   if (subject == "node") return look_at_node(object, field);
   if (subject == "cluster" && field == "leader") return node_or_none(cluster_.leader());

@@ -2,6 +2,7 @@
 // `failsim wait`.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,8 +32,10 @@ class View {
   // Counts an event for the subject "event".
   void count(const pb::EventRecord& event);
   EventTally& tally() { return events_; }
-  // Takes the reply to the last command, for the subject "answer" and for task(last).
-  void answered(const pb::Reply& reply);
+  // Takes the reply to the last command, for the subject "answer", task(last) and task(LABEL).
+  void answered(const pb::Reply& reply, const std::string& label);
+  // Returns the number of the task that has this label, or else the word itself.
+  std::string task_number(const std::string& word) const;
 
  private:
   using Text = std::optional<std::string>;
@@ -53,7 +56,7 @@ class View {
   QuorumLatch quorum_;
   EventTally events_;
   pb::Reply answer_;
-  TaskId last_task_ = 0;
+  std::map<std::string, TaskId> tasks_;  // The keys are labels, and "last".
 };
 
 }  // namespace failsim::scenario

@@ -63,7 +63,11 @@ Task<> SimulatedCluster::order(control::MachineOrder order) {
   const auto start = [&] {
     if (const auto error = sim::start_member(world_, member, order.how)) fail(*error);
   };
-  if (const auto error = control::obey(order, world_.power(), start, name(member), 0)) fail(*error);
+  const auto note = [&](const std::string& option) {
+    world_.note(incident::start_note(member, option));
+  };
+  if (const auto error = control::obey(order, world_.power(), start, note, name(member), 0))
+    fail(*error);
   co_return;
 }
 

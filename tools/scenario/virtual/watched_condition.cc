@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/base/units.h"
 #include "tools/scenario/field.h"
 
 namespace failsim::scenario {
@@ -14,7 +15,7 @@ WatchedCondition::Input input_of(const Operand& operand) {
   const std::string& field = operand.field;
   // The operands inside a count are judged by themselves.
   if (operand.counted || subject == "property") return kAgreedState;
-  if (subject == "task" && operand.object == "last") return kAnything;
+  if (subject == "task" && !parse_count(operand.object, 1, UINT64_MAX)) return kAnything;
   const Field* const known = find_field(subject, field);
   if (known != nullptr && known->property != nullptr && known->property->is_ticking)
     return kAnything;
