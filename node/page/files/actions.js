@@ -33,6 +33,21 @@ export async function run(...words) {
   return output;
 }
 
+/**
+ * Shows what the page of another node has left undone.
+ * @param {string[]} lines
+ */
+export function showUnfinished(lines) {
+  const summary = `${lines[0]}  # and ${counted(lines.length - 1, 'more command')}`;
+  batch = {lines, summary, failures: lines, isRunning: false, isStopped: false};
+  tell({
+    command: summary,
+    hasFailed: true,
+    outcome: `The node failed during the last action. ${
+        counted(lines.length, 'command')} may not have run.`
+  });
+}
+
 /** Runs a few commands at a time until all have run or the user stops them. A failure does not stop the others.
  * @param {string[][]} commands */
 export async function runEach(commands) {
@@ -41,13 +56,17 @@ export async function runEach(commands) {
   /** @type {Batch} */
   const mine = batch = {lines, summary, failures: [], isRunning: true, isStopped: false};
   let started = 0, ended = 0;
+  state.unfinished = new Set(lines);
   const report = () => tell({command: summary, hasFailed: mine.failures.length > 0, outcome:
       `${numberText(ended - mine.failures.length)} of ${numberText(lines.length)} accepted` +
       (mine.failures.length ? `, ${numberText(mine.failures.length)} failed` : '') + (mine.isRunning ? '…' : '.')});
   const work = async () => {
     while (started < commands.length && !mine.isStopped) {
       const i = started++;
-      await outputOf(...commands[i]).catch((error) => mine.failures.push(`${lines[i]}\n  ${error.message.trim()}`));
+      await outputOf(...commands[i]).then(() => state.unfinished.delete(lines[i]), (error) => {
+        mine.failures.push(`${lines[i]}\n  ${error.message.trim()}`);
+        if (!error.isUnanswered) state.unfinished.delete(lines[i]);
+      });
       ++ended;
       report();
     }
@@ -55,5 +74,6 @@ export async function runEach(commands) {
   report();
   await Promise.all(Array.from({length: COMMANDS_AT_ONCE}, work));
   mine.isRunning = false;
+  if (mine.isStopped) state.unfinished.clear();
   report();
 }

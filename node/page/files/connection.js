@@ -12,21 +12,24 @@ let ticketsFor = '', quorumAtMs = Infinity;
  * @param {string} path @param {object} [body] @returns {Promise<any>} */
 export async function ask(path, body, method = body ? 'POST' : 'GET') {
   const headers = {Authorization: 'Bearer ' + sessionStorage.getItem('key')};
-  const response = await fetch('/v1/' + path, {method, headers, body: JSON.stringify(body)}).catch(() => {
-    throw new Error('The node did not answer.');
-  });
+  const response =
+      await fetch('/v1/' + path, {method, headers, body: JSON.stringify(body)}).catch(() => {
+        throw Object.assign(new Error('The node did not answer.'), {isUnanswered: true});
+      });
   const answer = await (response.headers.get('Content-Type')?.includes('json') ? response.json() : response.text());
   if (response.status === 401) throw new Error('This page is not logged in. Open it with: failsim ui');
   if (!response.ok) throw new Error(`${answer.error.message} ${answer.error.next}`);
   return answer;
 }
 
+/** Returns the command lines that the page of the previous node has left undone. */
 export async function logIn() {
   const given = new URLSearchParams(location.hash.slice(1));
   history.replaceState(null, '', '/');
-  if (!given.has('ticket')) return ask('status');
+  if (!given.has('ticket')) return ask('status').then(() => []);
   sessionStorage.setItem('key', (await ask('keys', {ticket: given.get('ticket')})).key);
   tell({notice: given.get('notice') ?? '', command: given.get('command') ?? ''});
+  return given.get('unfinished')?.split('\n').filter(Boolean) ?? [];
 }
 
 /** From other machines the nodes differ by their ports.
@@ -50,7 +53,12 @@ const answers = (origin) => new Promise((resolve) => {
 export async function goTo(name, notice) {
   const ticket = tickets.find((one) => one.node === name)?.ticket;
   if (!ticket || !await answers(originOf(name))) return false;
-  location.replace(`${originOf(name)}/#${new URLSearchParams({ticket, notice, command: state.command})}`);
+  location.replace(`${originOf(name)}/#${new URLSearchParams({
+    ticket,
+    notice,
+    command: state.command,
+    unfinished: [...state.unfinished].join('\n')
+  })}`);
   return true;
 }
 

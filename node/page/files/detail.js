@@ -12,13 +12,14 @@ import {clockText, counted, numberText} from './wording.js';
 
 const NAMES_SHOWN = 8;
 const pane = byId('detail'), query = newQuery(changed), programQuery = newQuery(changed);
-// No event announces what a guest program does, so the pane keeps asking while it shows one.
-let showsProgram = false;
 
-/** @param {string} vm */
+/**
+ * No event announces that a guest program begins or what it does, so the pane keeps asking.
+ * @param {string} vm
+ */
 function describeProgram(vm) {
-  const program = programQuery(`objects/vm/${encodeURIComponent(vm)}`, showsProgram ? String(Date.now()) : '').value?.program;
-  showsProgram = Boolean(program) && program.state !== 'ended';
+  const program =
+      programQuery(`objects/vm/${encodeURIComponent(vm)}`, String(Date.now())).value?.program;
   if (!program) return [];
   const time = (/** @type {string} */ text) => clockText(Date.parse(text));
   const runs = /** @type {import('./state.js').Row[]} */ (program.runs).map((run) => small(`Started at ${time(run.start_time)}` +

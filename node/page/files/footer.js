@@ -7,10 +7,21 @@ import {state, tell} from './state.js';
 
 async function saveScenario() {
   tell({command: commandText(['scenario', 'run', 'dashboard.yaml']), outcome: 'Saving…', hasFailed: false});
-  const href = URL.createObjectURL(new Blob([await ask('scenario')], {type: 'application/yaml'}));
+  const /** @type {string} */ text = await ask('scenario');
+  const href = URL.createObjectURL(new Blob([text], {type: 'application/yaml'}));
   Object.assign(document.createElement('a'), {href, download: 'dashboard.yaml'}).click();
   setTimeout(() => URL.revokeObjectURL(href), 60000);
-  tell({outcome: 'The scenario was downloaded. This command runs it.'});
+  // The file begins with a comment for each thing that was not recorded, or that goes another way.
+  const remarks = [...text.matchAll(/^# failsim: (.*)$/gm)].map(([, remark]) => remark);
+  if (remarks.length === 0)
+    return tell({outcome: 'The scenario was downloaded. This command runs it.'});
+  tell({
+    outcome: 'The scenario was downloaded, but it does not repeat the whole session.',
+    hasFailed: true
+  });
+  openDialog(
+      'The scenario differs from the session',
+      h('ul', {}, ...remarks.map((remark) => h('li', {}, remark))));
 }
 
 async function copy() {

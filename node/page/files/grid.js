@@ -102,10 +102,16 @@ function headOf({listing, entries, onChange}) {
 /** Widens the columns for the visible rows, so that no name is cut off. A column never becomes narrower again.
  * @param {import('./listing.js').Listing} listing @param {Entry[]} visible */
 function fitColumns({columns, widths, stateColumn}, visible) {
-  ruler.font = getComputedStyle(grid).font;
+  // The shorthand `font` is empty if a longhand that it cannot express is set, such as that of
+  // tabular digits.
+  const {fontWeight, fontSize, fontFamily} = getComputedStyle(grid);
+  ruler.font = `${fontWeight} ${fontSize} ${fontFamily}`;
   columns.forEach(({name}, i) => {
     const texts = [labelOf(name) + ' ↑↑', ...visible.map(({cells}) => (i === stateColumn ? '—— ' : '') + cells[i].slice(0, LONGEST_CELL))];
-    widths[i] = Math.max(widths[i], ...texts.map((text) => Math.ceil(ruler.measureText(text).width) + CELL_GAP_PX));
+    widths[i] = Math.max(
+        widths[i],
+        ...texts.map(
+            (text) => Math.ceil(ruler.measureText(text.replace(/\d/g, '0')).width) + CELL_GAP_PX));
   });
 }
 

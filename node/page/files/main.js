@@ -1,4 +1,5 @@
 // The dashboard's entry point: logs in, follows the stream, and redraws each part at its own rate.
+import {showUnfinished} from './actions.js';
 import {showBar, showNotices} from './bar.js';
 import {loadClasses} from './classes.js';
 import {follow, logIn} from './connection.js';
@@ -86,7 +87,8 @@ addEventListener('hashchange', () => location.reload());  // a new link, pasted 
 // Errors of actions are shown in the footer.
 addEventListener('unhandledrejection', ({reason}) => tell({outcome: reason.message, hasFailed: true}));
 
-logIn().then(() => {
+logIn().then((unfinished) => {
+  if (unfinished.length > 0) showUnfinished(unfinished);
   loadClasses();
   follow((message) => {
     if (message.type === 'heartbeat') loadClasses();  // in case the first request failed

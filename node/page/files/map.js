@@ -5,8 +5,8 @@ import {tagOf} from './facts.js';
 import {reachOf} from './faults.js';
 import {bytesText} from './lanes.js';
 import {move, openNode, openVm} from './menus.js';
-import {MARKS, healthOf, problemsOf} from './problems.js';
-import {allNodes, changed, isCurrent, isLarge, nodeNames, nodesBySite, openMigrations, seatOf, siteNames, state} from './state.js';
+import {healthOf, MARKS, problemsOf} from './problems.js';
+import {allNodes, changed, isCurrent, isHeard, isLarge, nodeNames, nodesBySite, openMigrations, seatOf, siteNames, state} from './state.js';
 import {byName, counted} from './wording.js';
 
 /** @typedef {import('./state.js').Vm} Vm */
@@ -108,6 +108,16 @@ byId('nodes').onclick = ({target}) => {
   if (node && !element.closest('button')) openNode(node);
 };
 
+/**
+ * A fault that has ended a node's process stays listed until it expires, even if somebody has
+ * started the node.
+ * @param {ReturnType<typeof reachOf>} fault @param {import('./state.js').ClusterNode} node
+ */
+const acts = ({kind, nodes, parameters}, {name, state: {name: nodeState}}) =>
+    nodes.includes(name) &&
+    !(['kill', 'power-off', 'terminate'].includes(kind) && nodeState !== 'Down' && isHeard(name) &&
+      !parameters.some((word) => word.startsWith('every=')));
+
 export function showMap() {
   const faults = state.cluster.faults?.map(reachOf) ?? [];
   const owned = new Map(allNodes().map(({name}) => [name, /** @type {Vm[]} */ ([])]));
@@ -115,7 +125,8 @@ export function showMap() {
   const common = [state.trouble, state.problemsVersion, isLarge(), ...Object.values(state.cluster), ...isLarge() ? [] : state.migrations.values()];
   /** @param {import('./state.js').ClusterNode} node */
   const sketchOf = (node) => {
-    const vms = owned.get(node.name) ?? [], kinds = faults.filter(({nodes}) => nodes.includes(node.name)).map(({kind}) => kind);
+    const vms = owned.get(node.name) ?? [],
+          kinds = faults.filter((fault) => acts(fault, node)).map(({kind}) => kind);
     return isLarge() ? unlessSame(node, [...common, vms.length], () => tileOf(node, vms, kinds))
                      : unlessSame(node, [...common, unfolded.has(node.name), ...vms], () => cardOf(node, vms, kinds));
   };

@@ -34,12 +34,14 @@ export const state = {
   problemsVersion: 0,  // It grows whenever the problems change.
   events: /** @type {ClusterEvent[]} */ ([]),
   timeMs: 0,
-  loading: 0,  // the number of VMs and groups that the snapshot still lacks
+  loading: 0,   // the number of VMs and groups that the snapshot still lacks
   trouble: '',  // with the connection
   notice: '',
   command: '',  // the last one, and what came of it
   outcome: '',
   hasFailed: false,
+  unfinished: /** @type {Set<string>} */ (
+      new Set()),  // The action on several objects has yet to run these command lines.
 };
 
 export const changed = () => dispatchEvent(new Event('changed'));

@@ -54,13 +54,16 @@ export function showTables() {
   showRows();
 }
 
-/** @param {boolean} isNewFilter Rows that the user's filter hides are deselected, so that no action affects them. */
+/**
+ * Rows that the filter hides are deselected, so that no action affects them.
+ * @param {boolean} isNewFilter
+ */
 function showRows(isNewFilter = false) {
   if (!listing) return;
   const {type, columns, entries} = listing, {title, noun} = TABLES[type], onlyProblems = inputById('problems').checked;
   const terms = parseFilter(inputById('filter').value, columns.map(({name}) => name));
   passing = entries.filter(({health, folded}) => (!onlyProblems || isProblem(health)) && matches(terms, folded));
-  const selected = (isNewFilter ? passing : entries).filter(({key}) => selection.has(key));
+  const selected = passing.filter(({key}) => selection.has(key));
   selection.clear();
   selected.forEach(({key}) => selection.add(key));
   if (isNewFilter) byId('list').scrollTop = 0;

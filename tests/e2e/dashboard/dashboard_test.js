@@ -121,8 +121,12 @@ const tests = {
     await page.gone('#faults li');
 
     const {owner_node} = await lab.json('vm', 'show', 'web');
-    assert.match(await saveScenario(lab, page),
-        RegExp(`vm create web.*migrate web.*migrate cancel web.*link-cut.*link-cut.*node kill ${own}.*heal.*Running and .*owner == ${owner_node}\n`, 's'));
+    assert.match(
+        await saveScenario(lab, page),
+        RegExp(
+            `vm create web.*migrate web.*migrate cancel web.*link-cut.*<->.*node kill ${
+                own}.*heal.*Running and .*owner == ${owner_node}\n`,
+            's'));
     assert.equal((await lab.json('scenario', 'run', 'dashboard.yaml'))[0].verdict, 'pass');
     assert.deepEqual((await page.errors()).filter((error) => !error.includes('The node did not answer')), []);
   },
@@ -130,10 +134,11 @@ const tests = {
   async TheDetailsOfAVmShowTheStartsAndExitsOfItsProgram(lab) {
     await lab.up();
     await lab.run('vm', 'create', 'db', ...SMALL);
-    await lab.run('guest', 'run', 'db', '--detach', '--', 'sleep', '1000');
     const page = await pageOf(lab);
     await page.press('#tabs button', 'VMs');
     await page.click('#list td', 'db');
+    await page.see('#detail dt', 'Owner node');
+    await lab.run('guest', 'run', 'db', '--detach', '--', 'sleep', '1000');
     await page.see('#detail', 'Started at');
     await lab.run('vm', 'reset', 'db');
     await page.see('#detail', 'was killed because the guest booted again');
@@ -166,6 +171,60 @@ const tests = {
     await page.submit({'--fault': 'freeze target for=1s', '--during': 'move'});
     await page.see('#migrations', 'web moved to node-3');
     assert.ok((await lab.json('migrate', 'show', 'web')).downtime_ms >= 900);
+  },
+
+  async NothingIsCutOffStaleOrSilentlyLeftOut(lab) {
+    await lab.up();
+    for (const name of ['db', 'web'])
+      await lab.run('vm', 'create', name, '--owner', 'node-1', ...SMALL);
+    const page = await pageOf(lab);
+    await page.see('#list td', 'VM web is Running');
+    assert.ok(
+        await page.evaluate(
+            () => [...document.querySelectorAll('#list td')].every(
+                (one) => one.scrollWidth <= one.clientWidth)),
+        'no time is cut');
+
+    await page.press('#tabs button', 'VMs');
+    await filter(page, 'state:running');
+    await page.type('#list', CONTROL + 'a');
+    await page.see('#count', '2 selected');
+    await lab.run('vm', 'pause', 'db');
+    await page.see('#count', '1 of 2 VMs, 1 selected');
+
+    await lab.run('fault', 'inject', 'kill', 'node-3');
+    await page.see('#node-3 .tag', 'kill');
+    await lab.run('node', 'start', 'node-3');
+    await until(
+        'the tag is gone',
+        () => page.evaluate(() => !document.querySelector('#node-3').textContent.includes('kill')));
+
+    await lab.run('guest', 'run', 'web', '--detach', '--', 'sleep', '1000');
+    assert.match(await saveScenario(lab, page), /^# failsim: The guest program of web is left out/);
+    await page.see('dialog li', 'The guest program of web is left out');
+    await page.see('#outcome', 'does not repeat the whole session');
+  },
+
+  async AnActionSaysWhatIsLeftWhenItsNodeDies(lab) {
+    await lab.up();
+    const names = ['web', 'db', 'mail', 'dns'];
+    for (const name of names) await lab.run('vm', 'create', name, '--owner', 'node-2', ...SMALL);
+    const page = await pageOf(lab);
+    // The slow migrations occupy the page until its node is dead.
+    const commands = [
+      ...names.map((name) => ['migrate', name, '--to', 'node-3', '--bandwidth', '64KiB/s']),
+      ['vm', 'pause', 'web']
+    ];
+    await page.evaluate(
+        async (commands) => void (await import('/actions.js')).runEach(commands), commands);
+    await page.see('#outcome', '0 of 5 accepted');
+    await lab.run(
+        'node', 'kill',
+        await page.evaluate(async () => (await import('/state.js')).state.cluster.quorum.seen_by));
+    await page.see('#notices', 'stopped answering');
+    await page.see('#outcome', '5 commands may not have run');
+    await page.press('footer button', 'Show failures');
+    await page.see('dialog pre', 'failsim vm pause web');
   },
 
   async ThePageLeavesANodeThatIsCutOff(lab) {
@@ -344,7 +403,8 @@ const tests = {
 
   async SeveralVmsAreSelectedAndActedOnByKeyboard(lab) {
     await lab.up('--nodes', '2');
-    for (const name of ['web-1', 'web-2', 'web-10', 'sql']) await lab.run('vm', 'create', name, '--owner', 'node-1', ...SMALL);
+    for (const name of ['web-1', 'web-2', 'web-10', 'sql'])
+      await lab.run('vm', 'create', name, '--owner', 'node-1', ...SMALL);
     await lab.run('group', 'lock', 'web-2');
     const page = await pageOf(lab);
     await page.press('#tabs button', 'Roles');
@@ -359,7 +419,8 @@ const tests = {
     await page.press('footer button', 'Show failures');
     await page.see('dialog pre', 'failsim migrate web-2 --to node-2');
     await page.press('dialog button', 'Close');
-    for (const name of ['web-1', 'web-10']) await page.see(`#node-2 button.vm:not(.moving)`, name + '16.0 MiB');
+    for (const name of ['web-1', 'web-10'])
+      await page.see(`#node-2 button.vm:not(.moving)`, name + '16.0 MiB');
 
     await page.type('#list', `\uE011${DOWN}${SHIFT}${DOWN}${RELEASE}${ENTER}`);
     assert.equal(await page.evaluate(() => document.activeElement.id), 'detail');
@@ -441,7 +502,8 @@ const tests = {
 
   async AFailureIsDrawnAsDownOnTheFirstScreen(lab) {
     await losePower(lab, 3, 9);
-    for (const [name, to] of [['web-001', 'HV03'], ['web-003', 'HV01']]) await lab.run('migrate', name, '--to', to, '--no-wait');
+    for (const [name, to] of [['web-001', 'HV03'], ['web-003', 'HV01']])
+      await lab.run('migrate', name, '--to', to, '--no-wait');
     await lab.run('time', 'run', '20s');
     await lab.run('fault', 'inject', 'disk-slow', 'HV03', 'min=1ms');
     const page = await pageOf(lab);
