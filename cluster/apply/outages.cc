@@ -31,7 +31,8 @@ void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
   pb::Vm row = vm;
   row.set_downtime_ns(vm.downtime_ns() + added_downtime(vm, outages));
   if (open_outage(vm) != nullptr && std::ssize(outages) >= vm.outages_size() &&
-      outages.back().restarted() && !change.command().has_record_pauses()) {
+      outages.back().restarted() && outages.back().end_ns() != 0 &&
+      !change.command().has_record_pauses()) {
     row.set_restarts(vm.restarts() + 1);
   }
   const auto kept = std::min<std::ptrdiff_t>(std::ssize(outages), kOutagesKept);
@@ -130,9 +131,13 @@ std::int64_t end_time_of(const Change& change, const pb::Vm& vm) {
   return std::min(with_all_advances(change.state(), step.running_ns()) + boot, change.wall_time());
 }
 
+bool has_booted_during(const pb::Outage& outage, const pb::Vm& vm) {
+  return vm.boot_id() != outage.guest().boot_id() && vm.origin() == pb::ORIGIN_FRESH;
+}
+
 void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
   outage.set_end_ns(std::max({end_time_of(change, vm), outage.start_ns(), std::int64_t{1}}));
-  outage.set_restarted(vm.boot_id() != outage.guest().boot_id() && vm.origin() == pb::ORIGIN_FRESH);
+  if (has_booted_during(outage, vm)) outage.set_restarted(true);
   outage.set_resumed_in_place(is_same_guest(outage.guest(), guest_id_of(vm)) &&
                               owner_lives(change.state(), vm));
   if (!holds_memory(vm)) outage.clear_resumed_in_place();
@@ -212,6 +217,17 @@ void record_boot_in_jobs(Change& change, const pb::Vm& vm) {
                          std::min(outage->start_ns(), failure_time_of(change, vm)), kNever);
 }
 
+// A guest that has booted may be saved and restored before the outage ends.
+void record_boot_before_restore(Change& change, const pb::Vm& vm) {
+  const pb::Outage* outage = open_outage(vm);
+  if (outage == nullptr || vm.origin() != pb::ORIGIN_SAVED_STATE ||
+      !has_booted_during(*outage, change.row_before(vm)))
+    return;
+  Outages outages(vm.outages().begin(), vm.outages().end());
+  outages.back().set_restarted(true);
+  put_outages(change, vm, std::move(outages));
+}
+
 // A post-copy can end while its guest is still waiting.
 void record_blackout_before_wait(Change& change, const pb::Vm& vm) {
   Outages outages(vm.outages().begin(), std::prev(vm.outages().end()));
@@ -237,7 +253,10 @@ void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause 
   if (change.command().finish_migration().vm() == name) record_blackout(change, outages);
   put_outages(change, vm, std::move(outages));
   const pb::Vm& held = *change.state().vm(name);
-  begin_outage(change, held, new_outage(change, held, cause));
+  pb::Outage hold = new_outage(change, held, cause);
+  const pb::Outage& previous = *held.outages().rbegin();
+  if (previous.cause() == cause) hold.set_job(previous.job());
+  begin_outage(change, held, std::move(hold));
 }
 
 void settle_outages_of(Change& change, const pb::Vm& vm) {
@@ -266,7 +285,12 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
                           is_pinned(change.state(), vm) &&
                           !change.row_before(vm).was_left_leased() &&
                           is_same_guest(outages.back().guest(), guest_id_of(vm));
-  if (has_run_on) outages.pop_back();
+  // The guest has not obeyed the shutdown with which its move began.
+  const pb::Vm& before = change.row_before(vm);
+  const bool has_ignored_shutdown = is_open && outages.back().cause() == pb::Outage::OFFLINE_MOVE &&
+                                    outages.back().resumed_in_place() &&
+                                    work_under_way(before) == Work::kShutdown;
+  if (has_run_on || has_ignored_shutdown) outages.pop_back();
   if (has_migrated) record_blackout(change, outages);
   put_outages(change, vm, std::move(outages));
 }
@@ -328,7 +352,8 @@ void settle_outages(Change& change) {
   for (const std::string& name : change.applied().vms) {
     const pb::Vm* vm = state.vm(name);
     if (vm == nullptr) continue;
-    settle_outages_of(change, *vm);
+    record_boot_before_restore(change, *vm);
+    settle_outages_of(change, *state.vm(name));
     record_boot_in_jobs(change, *state.vm(name));
     note_service(change, *state.vm(name));
   }

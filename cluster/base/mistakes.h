@@ -72,6 +72,10 @@ enum class Mistake : std::uint8_t {
   kHideRestart,
   kDateOutageLate,
   kIgnoreWaits,
+  kClaimResumption,
+  kNameFormerHost,
+  kOverlookLostHost,
+  kClearOpenIncident,
   // Operations.
   kCountStoppingVote,
 };

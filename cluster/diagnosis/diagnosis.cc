@@ -87,6 +87,7 @@ std::vector<Problem> diagnose(const ClusterState& state, const Observed& observe
   for (const auto* groups : {&state.vms(), &state.groups_without_vm(), &state.core_groups()}) {
     for (const auto& [key, group] : *groups) examination.check_group(*group);
   }
+  examination.check_anti_affinity();
   return examination.take_problems();
 }
 

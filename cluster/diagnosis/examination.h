@@ -34,6 +34,7 @@ class Examination {
 
   // ---- roles.cc ----
   void check_group(const pb::Vm& group);
+  void check_anti_affinity();
 
   std::vector<Problem> take_problems();
 

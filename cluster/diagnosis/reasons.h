@@ -36,6 +36,7 @@ enum class ReasonId : std::uint8_t {
   kIncompleteDiagnosis,
   kForcedQuorum,
   kSingleCopy,
+  kMachineDiskFull,
   kVolumeProcessStopped,
   kWitnessLost,
   kNodeDown,
@@ -88,6 +89,7 @@ enum class ReasonId : std::uint8_t {
   kGroupFailed,
   kGroupWaiting,
   kGroupPartlyOnline,
+  kGroupSharesNode,
   kResourceFailed,
 };
 

@@ -1,9 +1,11 @@
 // Diagnoses groups, with their VMs, migrations and resources.
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "cluster/diagnosis/examination.h"
 #include "cluster/event/event_record.h"
+#include "cluster/state/affinity.h"
 #include "cluster/state/job_row.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/links.h"
@@ -91,6 +93,42 @@ void Examination::check_group(const pb::Vm& group) {
         time_of("vm-disconnected", "vm/" + group.name()));
   }
   if (group.job() != 0) check_migration(group);
+}
+
+// Of the groups of one class on one node, only the first that could leave has the problem.
+void Examination::check_anti_affinity() {
+  constexpr std::size_t kMostCandidates = 8;  // Each one costs a pass over its class.
+  if (!state_.has_related_groups()) return;
+  std::map<std::pair<std::string, NodeId>, std::vector<const pb::Vm*>> together;
+  for (const pb::Vm* group : state_.groups()) {
+    if (group_state(state_, *group) != GroupState::kOnline || group->job() != 0) continue;
+    for (std::string& name : affinity_names(state_, group->name(), kAntiAffinity))
+      together[{std::move(name), group->owner()}].push_back(group);
+  }
+  std::set<const pb::Vm*> reported;
+  for (const auto& [place, groups] : together) {
+    const auto& [name, owner] = place;
+    if (groups.size() < 2 || state_.node(owner)->paused()) continue;
+    for (const pb::Vm* group : groups | std::views::take(kMostCandidates)) {
+      const planner::Demand demand(
+          state_, group, pb::TRIGGER_MOVE,
+          group->only_group() ? planner::Way::kOwnership : planner::Way::kLiveMigration);
+      const auto free = std::ranges::find_if(state_.nodes(), [&](const auto& node) {
+        return node.first != owner && !demand.conflicts.contains(node.first) &&
+               planner::refusals(demand, *node.second).empty();
+      });
+      if (free == state_.nodes().end() || !affinity_names(state_, group->name(), kSameNode).empty())
+        continue;
+      const pb::Vm* other = groups[group == groups.front() ? 1 : 0];
+      if (reported.insert(group).second) {
+        add(ReasonId::kGroupSharesNode, *group,
+            "It shares " + state_.names().node(owner) + " with " + other->name() +
+                " of the anti-affinity class " + name + ", although " + free->second->name() +
+                " could take it.");
+      }
+      break;
+    }
+  }
 }
 
 // Returns true if the group should be online, and no node is known to run it.
@@ -231,6 +269,8 @@ void Examination::check_guest(const pb::Vm& vm) {
     add(ReasonId::kVmFrozen, vm,
         vm.job() != 0 ? "Its guest is paused during its live migration."
                       : "Its guest on " + owner + " waits for the node's lease or for a disk.");
+  } else if (report->is_short_of_pages() && vm.job() != 0) {
+    add(ReasonId::kVmWaitingForPages, vm, "Its guest spends most of its time waiting for them.");
   }
 }
 

@@ -263,11 +263,16 @@ class Correction {
     return outage.cause() == pb::Outage::HOST_LOST ? 0 : shutdown_time_of(state_, vm_);
   }
 
-  pb::Outage as_outage(pb::Outage pause, std::int64_t end) const {
+  pb::Outage as_outage(pb::Outage pause) const {
     *pause.mutable_guest() = measured_.guest();
-    pause.set_job(migration_between(state_, vm_, pause.start_ns(), end));
+    pause.set_job(migration_between(state_, vm_, pause.start_ns(), pause.start_ns() + kOrderDelay));
     pause.set_is_measured(true);
     return pause;
+  }
+
+  bool precedes(const pb::Outage& outage, TaskId job) const {
+    const pb::Task* task = state_.task(job);
+    return task != nullptr && outage.start_ns() + kOrderDelay < task->created_wall_ns();
   }
 
   void add(pb::Outage pause) {
@@ -276,10 +281,12 @@ class Correction {
     limit_to_service(pause);
     if (pause.end_ns() == 0 || is_gone(pause) || is_dated_by_entries(outages_, pause)) return;
     if (overlaps_undated_hold(pause)) return;
-    pb::Outage outage = as_outage(pause, pause.end_ns());
+    pb::Outage outage = as_outage(pause);
     outage.set_resumed_in_place(true);
     for (const pb::Outage& estimate : replaced_) {
-      if (estimate.job() != 0 && outages_overlap(estimate, outage)) outage.set_job(estimate.job());
+      if (estimate.job() != 0 && outages_overlap(estimate, outage) &&
+          !precedes(outage, estimate.job()))
+        outage.set_job(estimate.job());
     }
     insert_outage(outages_, std::move(outage));
   }
@@ -312,7 +319,7 @@ class Correction {
         });
     if (loss != outages_.end()) {
       if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
-    } else if (pause.end_ns() == 0 && pause.cause() == pb::Outage::GUEST_FAILURE &&
+    } else if (pause.end_ns() == 0 && pause.cause() != pb::Outage::LIVE_MIGRATION &&
                was_stopped_next) {
       pause.set_end_ns(stopped);
     } else if (is_after_stop && pause.start_ns() < vm_.in_service_ns()) {
@@ -337,7 +344,7 @@ class Correction {
         !is_same_guest(measured_.guest(), guest_id_of(vm_))) {
       return;
     }
-    pb::Outage wait = as_outage(*pause, kNever);
+    pb::Outage wait = as_outage(*pause);
     if (!outages_.empty())
       wait.set_start_ns(std::max(wait.start_ns(), outages_.back().end_ns() + 1));
     outages_.push_back(std::move(wait));
@@ -476,7 +483,9 @@ void insert_outage(Outages& outages, pb::Outage added) {
       both.clear_resumed_in_place();
     }
     both.set_restarted(known.restarted() || added.restarted());
-    both.set_job(known.job() != 0 ? known.job() : added.job());
+    // A migration has no part in an outage that is known to have begun before it.
+    const bool is_earlier = first.job() == 0 && !first.is_estimate();
+    both.set_job(is_earlier ? 0 : known.job() != 0 ? known.job() : added.job());
     added = std::move(both);
   }
   const auto later = std::ranges::upper_bound(apart, added.start_ns(), {}, &pb::Outage::start_ns);

@@ -94,6 +94,11 @@ pb::GuestProgress PauseMeter::progress(NodeId node, Time now, Duration interval)
   return progress;
 }
 
+bool PauseMeter::is_short_of_pages(Time now) const {
+  const Duration recovered = lacks_page_ ? 0 : now - counted_to_;
+  return rules_->wait_threshold != 0 && page_deficit_ - recovered >= rules_->wait_threshold;
+}
+
 void PauseMeter::repeat_report() const {
   if (latest_) report_(*latest_);
 }
@@ -108,6 +113,8 @@ void PauseMeter::count_wait(Time now) {
   const Duration elapsed = now - counted_to_;
   if (elapsed <= 0) return;
   counted_to_ = now;
+  page_deficit_ = std::clamp<Duration>(page_deficit_ + (lacks_page_ ? elapsed : -elapsed), 0,
+                                       2 * rules_->wait_threshold);
   if (is_stopped_ || !is_waiting()) return;
   waited_ += elapsed;
   if (rules_->wait_threshold == 0 || waited_ < rules_->wait_threshold) return;

@@ -52,6 +52,9 @@ class PauseMeter {
   // Reports the latest pause again, for a Cluster service that has just started.
   void repeat_report() const;
   bool is_paused() const { return latest_ && latest_->end_ns() == 0; }
+  // Returns true if the guest has lately waited for pages for longer than it has run, by at least
+  // the threshold. That is no pause, because its writes complete.
+  bool is_short_of_pages(Time now) const;
   // Returns when the guest was started or resumed, or 0 if it is not meant to run.
   std::int64_t running_ns() const { return running_ns_; }
 
@@ -78,6 +81,7 @@ class PauseMeter {
   std::optional<std::int64_t> first_wait_;
   Duration waited_ = 0;
   Time counted_to_ = 0;
+  Duration page_deficit_ = 0;  // It grows during a wait for a page, and shrinks at other times.
   // An open wait ended at this time, unless the guest waits too long again.
   std::optional<std::int64_t> recovered_;
 };

@@ -71,6 +71,7 @@ class GuestView {
   std::atomic<bool> runnable = false;  // it executes whenever the lease allows
   std::atomic<bool> is_unleased = false;
   std::atomic<bool> lacks_storage = false;
+  std::atomic<bool> is_short_of_pages = false;
 
   // How it was seen to dirty its memory, as it is at the time `at`.
   void set_habit(DirtyHabit habit, Time at) {

@@ -56,6 +56,7 @@ void Guest::quantum(Time now) {
   }
   waiting_for_lease_ = false;
   pauses_.execute(now);
+  view_->is_short_of_pages.store(pauses_.is_short_of_pages(now));
   if (missing_ && missing_->is_stalled()) {
     last_ran_ = last_quantum_at_ = now;
     return;

@@ -253,6 +253,7 @@ pb::PeerMessage::LiveReply HypervisorImpl::live(const std::string& vm, NodeId ta
     reply.set_has_guest(true);
     reply.set_counter(view->counter.load());
     reply.set_boot_id(view->boot_id.load());
+    reply.set_is_short_of_pages(view->is_short_of_pages.load());
     const auto habit = target == kNoNode ? std::nullopt : view->habit(boottime_now());
     if (habit) tell_habit(*habit, reply);
     reply.set_executing(!stopped_.load() && view->runnable.load() && !view->lacks_storage.load() &&

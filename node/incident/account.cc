@@ -36,7 +36,7 @@ void conclude(Account& account, const Evidence& evidence) {
       interrupted.emplace(one.is_vm, one.name);
       if (one.why_still_down == kMayStillRun) {
         ++unmonitored;
-      } else if (one.end_ns == 0) {
+      } else if (one.is_still_down()) {
         down.emplace(one.is_vm, one.name);
       }
     }
@@ -46,7 +46,8 @@ void conclude(Account& account, const Evidence& evidence) {
         return reason_of(problem.reason).severity != diagnosis::Severity::kInfo;
       }));
   account.is_all_clear = evidence.condition == Condition::kRunning && !evidence.may_be_stale &&
-                         open == 0 && problems == 0;
+                         (open == 0 || evidence.mistakes.has(Mistake::kClearOpenIncident)) &&
+                         problems == 0;
   std::string& text = account.findings;
   if (evidence.condition == Condition::kNoQuorum) text = "The cluster has no quorum. ";
   if (evidence.condition == Condition::kStopped) text = "The cluster is stopped. ";

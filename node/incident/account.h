@@ -60,7 +60,10 @@ struct Interruption {
   std::string to = {};
   TaskId job = 0;
   std::string why_still_down = {};
+  bool is_left_off = false;  // The VM did not run when the interruption ended.
 
+  // A VM that the cluster has left off stays down, although it is no longer meant to run.
+  bool is_still_down() const { return end_ns == 0 || !why_still_down.empty(); }
   bool is_disconnection() const { return is_vm && !cause; }
 };
 

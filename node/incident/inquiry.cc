@@ -183,8 +183,8 @@ FoldedStep& Inquiry::remark(Draft& draft, std::int64_t time, const Remark& remar
   }
   folded.step.time_ns = std::min(folded.step.time_ns, time);
   folded.step.last_ns = std::max(folded.step.last_ns, time);
-  folded.objects.insert(remark.object);
-  if (!remark.detail.empty()) folded.details.insert(remark.detail);
+  std::set<std::string>& details = folded.details[remark.object];
+  if (!remark.detail.empty()) details.insert(remark.detail);
   draft.incident.start_ns = std::min(draft.incident.start_ns, time);
   draft.last_ns = std::max(draft.last_ns, time);
   return folded;
@@ -208,7 +208,7 @@ void Inquiry::add_interruption(Draft& draft, const Role& role, Interruption inte
   interruption.name = role.name;
   interruption.is_vm = role.is_vm;
   interruption.is_deleted = role.row == nullptr && !state_.core_groups().contains(role.name);
-  if (interruption.end_ns == 0 && !interruption.is_disconnection()) still_down_.insert(&role);
+  if (interruption.is_still_down() && !interruption.is_disconnection()) still_down_.insert(&role);
   // A guest's last sign of life is a little older than the fault that stopped it.
   if (draft.suspect == nullptr || !draft.suspect->stops_guests())
     draft.incident.start_ns = std::min(draft.incident.start_ns, interruption.start_ns);

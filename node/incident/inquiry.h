@@ -32,8 +32,7 @@ struct Remark {
 struct FoldedStep {
   Step step;  // Its text is already set if it quotes an event.
   std::string pattern;
-  std::set<std::string> objects;
-  std::set<std::string> details;
+  std::map<std::string, std::set<std::string>> details;  // The keys are the objects.
   std::size_t count = 0;
 };
 
@@ -129,7 +128,9 @@ class Inquiry {
   void follow_volume(const Record& event);
   Draft* incident_of_nodes(const std::vector<std::string>& nodes, std::int64_t time);
   void follow_local_events();
-  Draft& cause_of_lost_lease(NodeId node, std::int64_t time);
+  // `symptom` continues the word "Nodes", and heads the incident if its cause is unknown.
+  Draft& cause_of_lost_lease(NodeId node, std::int64_t time,
+                             const std::string& symptom = " could not renew their leases.");
   std::vector<Setting> heartbeat_settings(const std::string& distance, std::int64_t time) const;
   std::vector<Setting> lease_settings(std::int64_t time) const;
 
@@ -137,6 +138,7 @@ class Inquiry {
   void follow_jobs(const Role& vm);
   Draft& origin_of_move(const Role& role, const Record& event);
   void follow_job(TaskId id, Job& job);
+  void follow_post_copy(const Job& job, const Record& end);
   Draft& cause_of_failed_job(const Job& job, const Record& end);
 
   // ---- outage_causes.cc ----
@@ -144,9 +146,15 @@ class Inquiry {
   void follow_outage(const Role& vm, const pb::Outage& outage);
   // Returns the loss of the VM's node or of quorum that prolonged a planned outage, or null.
   Draft* failure_during(const Role& vm, const pb::Outage& outage);
+  // Returns false unless the outage only continues the previous one, on the VM's next host.
+  bool extend_previous(const Role& vm, const pb::Outage& outage);
+  void describe_end(Draft& draft, const Role& vm, const pb::Outage& outage,
+                    Interruption& one) const;
   bool may_still_run(const Role& vm, const pb::Outage& outage) const;
   Draft& cause_of(const Role& vm, const pb::Outage& outage);
+  const Suspect* killer_of(const Role& vm, const pb::Outage& outage) const;
   Draft& cause_of_lost_host(const Role& vm, const pb::Outage& outage);
+  Draft& cause_of_storage_pause(const pb::Outage& outage);
   Draft& cause_of_blackout(const Role& vm, const pb::Outage& outage);
   Draft& cause_of_page_wait(const Role& vm, const pb::Outage& outage);
   Draft& cause_of_guest_failure(const Role& vm, const pb::Outage& outage);
@@ -194,6 +202,7 @@ class Inquiry {
   Stoppage stoppage_of(const pb::Node& node);
   Stoppage stoppage_without_quorum(NodeId node);
   Stoppage crash_of(const Role& vm);
+  void add_wait_for_room(const Role& vm);
 
   const Evidence& evidence_;
   const ClusterState& state_;

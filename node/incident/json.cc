@@ -68,6 +68,7 @@ json::object interruption_json(const Interruption& one, std::int64_t origin, std
           {"duration_ms", in_ms(length)},
           {"duration", span_text(length)},
           {"restarted", one.restarted},
+          {"is_left_off", one.is_left_off},
           {"is_estimate", one.is_estimate},
           {"is_deleted", one.is_deleted},
           {"from", text_or_null(one.from)},

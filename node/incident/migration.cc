@@ -174,6 +174,11 @@ Result<MigrationAccount> migration_account_of(const Evidence& evidence, const st
         account.downtime += (one.end_ns != 0 ? one.end_ns : account.now_ns) - one.start_ns;
       is_involved = true;
     }
+    // A fault that takes a node out may delay the migration without any outage.
+    const std::int64_t struck = draft.incident.start_ns;
+    is_involved = is_involved ||
+                  (draft.suspect != nullptr && !draft.suspect->victims.empty() &&
+                   struck >= account.start_ns && (account.end_ns == 0 || struck <= account.end_ns));
     if (is_involved && has_events && draft.suspect != nullptr && &draft != job->second.origin) {
       const std::int64_t time = std::max(draft.incident.start_ns, account.start_ns);
       account.steps.push_back({time, time, draft.incident.cause.text});

@@ -3,6 +3,7 @@
 
 #include "cluster/vm/task_result.h"
 #include "node/incident/inquiry.h"
+#include "node/incident/phrases.h"
 
 namespace failsim::incident {
 
@@ -110,6 +111,8 @@ void Inquiry::follow_job(TaskId id, Job& job) {
         }
       }
       remark(*job.origin, *arrival, moved);
+    } else if (is(*event, "pages-complete")) {
+      follow_post_copy(job, *event);
     } else if (is(*event, "not-converging")) {
       const Verdict slow = blame_.for_transfer(job.link, *job.vm, true, first.wall_time_ns(), time);
       for (const Suspect* suspect : slow.causes.empty() ? slow.candidates : slow.causes)
@@ -141,6 +144,29 @@ void Inquiry::follow_job(TaskId id, Job& job) {
   }
   if (job.origin != job.failure)
     remark(*job.origin, first, {"@ began a live migration that did not complete.", vm});
+}
+
+// Each wait for a page may be too short for an outage, although the guest hardly gets to run.
+void Inquiry::follow_post_copy(const Job& job, const Record& end) {
+  const auto began =
+      std::ranges::find_if(job.events, [](const Record* event) { return is(*event, "post-copy"); });
+  const std::int64_t time = end.wall_time_ns();
+  const std::int64_t start =
+      (began != job.events.end() ? *began : job.events.front())->wall_time_ns();
+  const Duration waited =
+      static_cast<Duration>(event_field(end, "stalled_us").number()) * kMicrosecond;
+  if (waited < history_.cluster_value("GuestWaitThreshold", time) * kMillisecond ||
+      2 * waited < time - start)
+    return;
+  const Verdict slow = blame_.for_transfer(job.link, *job.vm, true, start, time);
+  Draft& draft =
+      slow.is_empty() ? *job.origin : draft_for(slow, "The pages of a post-copy were late.", start);
+  draft.has_failure = true;
+  remark(draft, end,
+         {"@ waited for pages during most of a post-copy (#).",
+          job.vm->object(),
+          {},
+          span_text(waited) + " of " + span_text(time - start)});
 }
 
 Draft& Inquiry::cause_of_failed_job(const Job& job, const Record& end) {

@@ -371,18 +371,20 @@ void Inquiry::follow_volume(const Record& event) {
   quote(*draft, event);
 }
 
-Draft& Inquiry::cause_of_lost_lease(NodeId node, std::int64_t time) {
+Draft& Inquiry::cause_of_lost_lease(NodeId node, std::int64_t time, const std::string& symptom) {
   const Verdict verdict = blame_.for_lost_lease(node, time);
   Draft* absent = absences_.at(object_of(node), time);
   if (absent != nullptr && !verdict.is_quorum_loss) return *absent;
-  return draft_for(verdict, "Nodes lost contact with a majority of the votes.", time);
+  return draft_for(verdict, "Nodes" + symptom, time);
 }
 
 void Inquiry::follow_local_events() {
   for (const auto& [node, events] : evidence_.local_events) {
     for (const LocalEvent& event : events) {
       if (event.id != kQuorumLost || event.wall_time_ns > now_) continue;
-      remark(cause_of_lost_lease(node, event.wall_time_ns), event.wall_time_ns,
+      remark(cause_of_lost_lease(node, event.wall_time_ns,
+                                 " lost contact with a majority of the votes."),
+             event.wall_time_ns,
              {"@ reported that [it|they] could not reach a quorum.", object_of(node)});
     }
   }

@@ -2,41 +2,154 @@
 // shows the same length.
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 #include "cluster/event/reasons.h"
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/state/leases.h"
 #include "cluster/state/outages.h"
 #include "cluster/state/resource_view.h"
+#include "cluster/state/vm_row.h"
 #include "node/incident/inquiry.h"
 
 namespace failsim::incident {
+namespace {
+
+// The target node of a migration takes a guest over within this time.
+constexpr Duration kHandover = 100 * kMillisecond;
+
+bool enters(const Record& event, std::string_view state) {
+  return is(event, "vm-state") && field(event, "to") == state;
+}
+
+enum class Ending : std::uint8_t { kRunning, kUnknown, kOff };
+
+// A guest that is being started runs before an event says so, if its start succeeds.
+Ending ending_of(const Role& vm, const pb::Outage& outage) {
+  std::string state;
+  std::string next;
+  for (const Record* event : vm.events) {
+    if (!is(*event, "vm-state")) continue;
+    if (event->wall_time_ns() <= outage.end_ns()) {
+      state = field(*event, "to");
+    } else if (next.empty()) {
+      next = field(*event, "to");
+      if (state.empty()) state = field(*event, "from");
+    }
+  }
+  if (state.empty() || state == "Running") return Ending::kRunning;
+  if (state != "TurningOn" && state != "Restoring") return Ending::kOff;
+  return next == "Running" && (outage.restarted() || state == "Restoring") ? Ending::kRunning
+                                                                           : Ending::kUnknown;
+}
+
+// The outage of a post-copy ends when the owner changes. Only the target node's measurement shows
+// that the guest has resumed by then.
+bool is_resumption_measured(const Job& job, const pb::Outage& outage) {
+  constexpr Duration kSlack = 20 * kMillisecond;
+  return std::ranges::any_of(job.events, [&outage](const Record* event) {
+    const auto blackout =
+        static_cast<Duration>(event_field(*event, "downtime_us").number()) * kMicrosecond;
+    return is(*event, "migrated") && blackout != 0 && blackout <= length_of(outage, 0) + kSlack;
+  });
+}
+
+// An outage names the VM's new owner if it joins those of two guests, or if the target node of a
+// post-copy was lost before its guest began.
+std::string first_host_of(const Role& vm, const pb::Outage& outage, std::string named) {
+  for (const Record* event : between(vm.events, outage.start_ns() - kHandover, outage.start_ns())) {
+    if (is(*event, "post-copy") && outage.cause() == pb::Outage::HOST_LOST)
+      return field(*event, "from");
+  }
+  for (const Record* event : between(vm.events, outage.start_ns() + 1, outage.end_ns())) {
+    if (is(*event, "owner")) return field(*event, "to") == named ? field(*event, "from") : named;
+  }
+  return named;
+}
+
+// Returns true if nobody has asked for the VM to stop, or has done anything to it since it has.
+bool is_left_off_unasked(const Role& vm, const pb::Outage& outage) {
+  if (vm.row == nullptr || holds_memory(*vm.row) || vm.row->has_operation() ||
+      &outage != &vm.outages.back())
+    return false;
+  for (const Record* event : std::views::reverse(vm.events)) {
+    const bool is_later = event->wall_time_ns() >= outage.end_ns();
+    if (enters(*event, "Running")) return !is_later;
+    if (event->context().is_requested() &&
+        (is_later ? !is(*event, "property") : is(*event, "vm-state")))
+      return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+// A guest that is held, for example because it hangs, begins another outage when it migrates.
+bool Inquiry::extend_previous(const Role& vm, const pb::Outage& outage) {
+  if (&outage == &vm.outages.front()) return false;
+  const pb::Outage& previous = *std::prev(&outage);
+  if (previous.cause() != outage.cause() || outage.cause() != pb::Outage::GUEST_FAILURE ||
+      previous.guest().boot_id() != outage.guest().boot_id() ||
+      previous.guest().node() == outage.guest().node() ||
+      outage.start_ns() > previous.end_ns() + kHandover)
+    return false;
+  Episodes::Episode& episode = outages_[&vm].rbegin()->second;
+  std::vector<Interruption>& affected = episode.draft->incident.affected;
+  const auto known = std::ranges::find(std::views::reverse(affected), vm.name, &Interruption::name);
+  Interruption whole = *known;
+  affected.erase(std::prev(known.base()));
+  episode.to = outage.end_ns() != 0 ? outage.end_ns() : kNever;
+  describe_end(*episode.draft, vm, outage, whole);
+  add_interruption(*episode.draft, vm, std::move(whole));
+  return true;
+}
+
+void Inquiry::describe_end(Draft& draft, const Role& vm, const pb::Outage& outage,
+                           Interruption& one) const {
+  one.end_ns = outage.end_ns();
+  const bool is_known = one.end_ns != 0 && !evidence_.mistakes.has(Mistake::kClaimResumption);
+  const Ending ending = is_known ? ending_of(vm, outage) : Ending::kRunning;
+  one.is_left_off = ending == Ending::kOff;
+  one.restarted = outage.restarted() && one.end_ns != 0 && ending == Ending::kRunning;
+  one.to.clear();
+  if (one.is_left_off && !draft.is_planned && is_left_off_unasked(vm, outage))
+    one.why_still_down = "The cluster does not start it by itself.";
+  if (ending != Ending::kRunning) return;
+  if (outage.resumed_in_place()) one.to = name_of(outage.guest().node());
+  for (const Record* event : between(vm.events, one.start_ns, one.end_ns)) {
+    if (is(*event, "owner") || enters(*event, "Running")) one.to = name_of(event->node());
+  }
+  if (const auto job = jobs_.find(outage.job()); job != jobs_.end() && one.end_ns != 0) {
+    const std::string target = name_of(job->second.link.second);
+    if (one.to.empty() && job->second.failure == nullptr) one.to = target;
+    if (one.to == target && one.from != target && !one.restarted &&
+        !is_resumption_measured(job->second, outage))
+      one.to.clear();
+  }
+  // The cluster may let a guest continue that is lost unnoticed, so only its node can confirm that.
+  const bool stops_again =
+      &outage != &vm.outages.back() && std::next(&outage)->start_ns() <= outage.end_ns() + 1;
+  if (outage.resumed_in_place() && (!outage.is_measured() || stops_again)) one.to.clear();
+  for (const Record* event : between(vm.events, one.end_ns, one.end_ns)) {
+    if (is(*event, "post-copy")) one.to.clear();
+  }
+  if (!one.to.empty() && evidence_.mistakes.has(Mistake::kNameFormerHost)) one.to = one.from;
+}
 
 void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
+  if (extend_previous(vm, outage)) return;
   Draft& origin = cause_of(vm, outage);
   Draft* const failure = origin.is_planned ? failure_during(vm, outage) : nullptr;
   Draft& draft = failure != nullptr ? *failure : origin;
   const std::int64_t start = std::min(outage.start_ns(), end_of(outage));
   outages_[&vm][start] = {start, outage.end_ns() != 0 ? outage.end_ns() : kNever, &draft};
-  Interruption interruption{vm.name,
-                            true,
-                            outage.cause(),
-                            start,
-                            outage.end_ns(),
-                            outage.restarted(),
-                            outage.is_estimate()};
-  interruption.job = outage.job();
-  interruption.from = name_of(outage.guest().node());
-  if (outage.resumed_in_place()) interruption.to = interruption.from;
-  for (const Record* event : between(vm.events, start, outage.end_ns())) {
-    if (is(*event, "owner") || (is(*event, "vm-state") && field(*event, "to") == "Running"))
-      interruption.to = name_of(event->node());
-  }
-  if (const auto job = jobs_.find(outage.job()); job != jobs_.end() && interruption.to.empty() &&
-                                                 outage.end_ns() != 0 &&
-                                                 job->second.failure == nullptr) {
-    interruption.to = name_of(job->second.link.second);
-  }
+  Interruption interruption{.name = vm.name,
+                            .cause = outage.cause(),
+                            .start_ns = start,
+                            .is_estimate = outage.is_estimate(),
+                            .from = first_host_of(vm, outage, name_of(outage.guest().node())),
+                            .job = outage.job()};
+  describe_end(draft, vm, outage, interruption);
   if (outage.cause() == pb::Outage::LEASE_EXPIRED) {
     remark(draft, start,
            {"@ stopped running, because the lease of # expired.", vm.object(),
@@ -68,6 +181,7 @@ void Inquiry::follow_outage(const Role& vm, const pb::Outage& outage) {
     earlier.end_ns = start;
     earlier.is_estimate = true;
     earlier.job = 0;
+    earlier.why_still_down.clear();
     add_interruption(draft, vm, std::move(earlier));
   }
   const std::int64_t stops =
@@ -127,13 +241,7 @@ Draft& Inquiry::cause_of(const Role& vm, const pb::Outage& outage) {
     case pb::Outage::PAGE_WAIT:
       return cause_of_page_wait(vm, outage);
     case pb::Outage::STORAGE:
-      if (outage.is_wait()) {
-        const auto* silence = silences_.first_within(object_of(node), start, end_of(outage));
-        return silence != nullptr ? *silence->draft : cause_of_silence(node, start, end_of(outage));
-      }
-      if (outage.volume().empty()) return cause_of_lost_lease(node, start);
-      if (Draft* draft = volumes_.at(outage.volume(), start)) return *draft;
-      return draft_for(Verdict(), outage.volume() + " became unusable.", start);
+      return cause_of_storage_pause(outage);
     case pb::Outage::LEASE_EXPIRED:
       return cause_of_lost_lease(node, start);
     case pb::Outage::LIVE_MIGRATION:
@@ -143,6 +251,28 @@ Draft& Inquiry::cause_of(const Role& vm, const pb::Outage& outage) {
     default:
       return cause_of_stop(vm, outage);
   }
+}
+
+Draft& Inquiry::cause_of_storage_pause(const pb::Outage& outage) {
+  const NodeId node = outage.guest().node();
+  const std::int64_t start = outage.start_ns();
+  if (!outage.is_wait() && !outage.volume().empty()) {
+    Draft* draft = volumes_.at(outage.volume(), start);
+    return draft != nullptr ? *draft
+                            : draft_for(Verdict(), outage.volume() + " became unusable.", start);
+  }
+  // A node pauses its guests if it is isolated, or if storage does not answer it.
+  const std::int64_t until = outage.is_wait() ? end_of(outage) : start;
+  const bool is_cut_off =
+      absences_.at(object_of(node), start) != nullptr || !blame_.for_lost_quorum(start).is_empty();
+  if (outage.is_wait() || !is_cut_off) {
+    if (const auto* silence = silences_.first_within(object_of(node), start, until))
+      return *silence->draft;
+    if (outage.is_wait() ||
+        !blame_.for_harm(Harm::kStallsVolume, node, nullptr, start, until).is_empty())
+      return cause_of_silence(node, start, until);
+  }
+  return cause_of_lost_lease(node, start, " lost access to shared storage.");
 }
 
 std::int64_t Inquiry::end_of_lease(std::int64_t time) const {
@@ -171,9 +301,33 @@ Draft& Inquiry::cause_of_freeze(const pb::Outage& outage) {
   return draft_for(verdict, name_of(node) + " did not run its guests for a while.", start);
 }
 
+// A node that is cut off still runs its guests, so an earlier fault may not have stopped them. The
+// outage begins at the guest's last write, which may be a second before its end.
+const Suspect* Inquiry::killer_of(const Role& vm, const pb::Outage& outage) const {
+  constexpr Duration kLongestWriteInterval = 1100 * kMillisecond;
+  const std::int64_t start = history_.plain_time(outage.start_ns());
+  const bool is_unclustered = vm.row != nullptr && vm.row->is_unclustered();
+  const NodeId node = outage.guest().node();
+  const Suspects suspects =
+      blame_.active(outage.start_ns(), blame_.after(outage.start_ns(), kLongestWriteInterval));
+  const auto killer = std::ranges::find_if(suspects, [&](const Suspect* one) {
+    return one->harm == Harm::kEndsProcess && one->stops_guests() &&
+           one->affects(node, start + 1) && !(one->spares_computer && is_unclustered);
+  });
+  if (outage.resumed_in_place() || killer == suspects.end()) return nullptr;
+  const bool was_frozen = std::ranges::any_of(suspects, [&](const Suspect* one) {
+    return one->harm == Harm::kFreezes && one->stops_guests() && one->start <= (*killer)->start &&
+           one->affects(node, (*killer)->start);
+  });
+  return was_frozen ? nullptr : *killer;
+}
+
 Draft& Inquiry::cause_of_lost_host(const Role& vm, const pb::Outage& outage) {
   const NodeId node = outage.guest().node();
   const std::int64_t start = outage.start_ns();
+  if (evidence_.mistakes.has(Mistake::kOverlookLostHost))
+    return draft_for(Verdict(), name_of(node) + " became unreachable.", start);
+  if (const Suspect* killer = killer_of(vm, outage)) return draft_of(*killer);
   const Episodes::Episode* absence =
       absences_.first_within(object_of(node), start - 1, end_of(outage));
   // The guest ran until it was migrated, which was just after its node had returned.
@@ -324,7 +478,12 @@ Draft& Inquiry::cause_of_stop(const Role& vm, const pb::Outage& outage) {
     if (blame_.for_exit(node, start, start).causes.empty())
       return planned(*event, " restarted " + vm.name + ".");
   }
-  return draft_for(blame_.for_exit(node, start, start), "VMs were stopped.", start);
+  // A measurement may have moved the start away from those events. A VM that a drain takes offline
+  // has no event that names the drain.
+  const Verdict exit = blame_.for_exit(node, start, start);
+  const auto* drain =
+      exit.causes.empty() ? drains_.first_within(object_of(node), start, end_of(outage)) : nullptr;
+  return drain != nullptr ? *drain->draft : draft_for(exit, "VMs were stopped.", start);
 }
 
 }  // namespace failsim::incident

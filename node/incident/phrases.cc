@@ -5,8 +5,6 @@
 namespace failsim::incident {
 namespace {
 
-constexpr std::size_t kNamesShown = 3;
-
 std::string in_two_units(std::int64_t count, const char* large, const char* small) {
   return std::to_string(count / 60) + large +
          (count % 60 == 0 ? "" : " " + std::to_string(count % 60) + small);

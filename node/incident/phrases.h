@@ -9,6 +9,8 @@
 
 namespace failsim::incident {
 
+inline constexpr std::size_t kNamesShown = 3;
+
 // Returns a text such as "35 ms", "20.1 s" or "4 min 21 s".
 std::string span_text(Duration span);
 // Returns "1 VM" or "25 VMs".

@@ -32,24 +32,29 @@ std::string expand(std::string_view pattern, const std::string& subjects, bool i
 
 Step worded(FoldedStep folded) {
   Step step = std::move(folded.step);
-  step.objects.assign(folded.objects.begin(), folded.objects.end());
+  for (const auto& [object, details] : folded.details) step.objects.push_back(object);
   std::ranges::sort(step.events);
   if (!step.text.empty()) {
     if (step.events.size() > 1)
       step.text += " " + counted(step.events.size() - 1, "similar event") + " followed.";
     return step;
   }
-  std::vector<std::string> names;
-  names.reserve(step.objects.size());
-  for (const std::string& object : step.objects)
-    names.push_back(object.substr(object.find('/') + 1));
+  // Objects that are named get a sentence for each detail, so that a reader cannot mismatch them.
+  const bool are_named = step.objects.size() <= kNamesShown;
+  std::set<std::string> all_details;
+  for (const auto& [object, details] : folded.details)
+    all_details.insert(details.begin(), details.end());
+  std::map<std::set<std::string>, std::vector<std::string>> names;
+  for (const auto& [object, details] : folded.details)
+    names[are_named ? details : all_details].push_back(object.substr(object.find('/') + 1));
   const std::string kind = step.objects.front().substr(0, step.objects.front().find('/'));
-  step.text = expand(folded.pattern,
-                     named_or_counted(names, kind == "vm"      ? "VM"
-                                             : kind == "group" ? "role"
-                                                               : kind),
-                     names.size() > 1, first_few({folded.details.begin(), folded.details.end()}));
-  if (folded.count > names.size())
+  const std::string noun = kind == "vm" ? "VM" : kind == "group" ? "role" : kind;
+  for (const auto& [details, alike] : names) {
+    step.text += (step.text.empty() ? "" : " ") +
+                 expand(folded.pattern, named_or_counted(alike, noun), alike.size() > 1,
+                        first_few({details.begin(), details.end()}));
+  }
+  if (folded.count > step.objects.size())
     step.text += " This happened " + std::to_string(folded.count) + " times in all.";
   return step;
 }
@@ -64,6 +69,9 @@ std::string_view outcome_of(const Interruption& one) {
                            : "@ [was|were] disconnected for #.";
   if (one.why_still_down == kMayStillRun) return "@ [has|have] been unmonitored for #.";
   if (one.end_ns == 0) return "@ [is|are] still down after #.";
+  if (one.is_still_down()) return "@ stopped, and [has|have] not been started again.";
+  if (one.is_left_off && !one.is_deleted)
+    return "@ [was|were] down for #, and [was|were] then left off.";
   if (one.restarted) return "@ [was|were] down for #, and [was|were] restarted.";
   if (one.cause == pb::Outage::PAGE_WAIT) return "@ stalled for #, waiting for pages.";
   if (one.to.empty())
@@ -73,12 +81,19 @@ std::string_view outcome_of(const Interruption& one) {
                    : "@ [was|were] offline for #.";
 }
 
-Incident::Impact impact_of(const Draft& draft) {
+Incident::Impact impact_of(const Draft& draft, std::int64_t now) {
+  constexpr Duration kLongestBlackout = 2 * kSecond;
   using enum Incident::Impact;
   const std::vector<Interruption>& affected = draft.incident.affected;
   const bool is_orderly = draft.is_planned && !draft.has_failure;
-  if (std::ranges::count(affected, 0, &Interruption::end_ns) != 0 ||
-      (draft.is_unresolved && !is_orderly))
+  // An operation that goes well interrupts each VM for a moment, or for its restart.
+  const auto is_overdue = [is_orderly, now](const Interruption& one) {
+    const bool is_expected =
+        one.cause == pb::Outage::OFFLINE_MOVE || one.cause == pb::Outage::RESTART ||
+        (one.cause == pb::Outage::LIVE_MIGRATION && length_until(one, now) < kLongestBlackout);
+    return one.is_still_down() && !(is_orderly && is_expected && one.why_still_down.empty());
+  };
+  if (std::ranges::any_of(affected, is_overdue) || (draft.is_unresolved && !is_orderly))
     return kOngoing;
   const bool has_lost_guest = std::ranges::any_of(affected, [](const Interruption& one) {
     return one.cause == pb::Outage::HOST_LOST || one.cause == pb::Outage::LEASE_EXPIRED;
@@ -105,7 +120,7 @@ std::vector<std::string> outcomes_of(const std::vector<Interruption>& affected, 
   std::set<std::string> reasons;
   for (const Interruption& one : affected) {
     if (reasons.size() < kMostReasons) reasons.insert(one.why_still_down);
-    Alike& alike = groups[{one.end_ns == 0, !one.is_vm, outcome_of(one),
+    Alike& alike = groups[{one.is_still_down(), !one.is_vm, outcome_of(one),
                            reasons.contains(one.why_still_down) ? one.why_still_down : ""}];
     alike.lengths[one.name] += length_until(one, now);
     alike.is_estimate = alike.is_estimate || one.is_estimate;
@@ -167,12 +182,13 @@ std::vector<std::string> limits_of(const Evidence& evidence, const History& hist
 }
 
 Incident finish(Draft draft, const History& history, std::int64_t now) {
-  const Incident::Impact impact = impact_of(draft);
+  const Incident::Impact impact = impact_of(draft, now);
   Incident incident = std::move(draft.incident);
   incident.impact = impact;
   const bool is_active =
       draft.suspect != nullptr && history.event_time(draft.suspect->healed) > now;
-  if (impact != Incident::Impact::kOngoing && !draft.is_unresolved && !is_active)
+  if (std::ranges::none_of(incident.affected, &Interruption::is_still_down) &&
+      !draft.is_unresolved && !is_active)
     incident.end_ns = draft.last_ns;
 
   for (auto& [key, folded] : draft.steps) incident.steps.push_back(worded(std::move(folded)));
@@ -189,7 +205,7 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
     return std::pair(step.time_ns, step.events.empty() ? UINT64_MAX : step.events.front());
   });
   std::ranges::stable_sort(incident.affected, {}, [now](const Interruption& one) {
-    return std::pair(one.end_ns != 0, -length_until(one, now));
+    return std::pair(!one.is_still_down(), -length_until(one, now));
   });
 
   incident.summary = outcomes_of(incident.affected, now);

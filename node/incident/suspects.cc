@@ -58,6 +58,7 @@ class SuspectBuilder {
     suspect_.spares_computer = kind == kStopService;
     suspect_.cause.kind =
         kind == kExit || kind == kClusterLost ? Cause::Kind::kUnknown : Cause::Kind::kOperator;
+    if (action_.line.ends_with(kBecauseDiskIsFull)) suspect_.cause.kind = Cause::Kind::kCluster;
     target_ = kind == kRestore ? action_.line : listed(action_.nodes);
     if (kind != kFreeze && suspect_.cause.kind == Cause::Kind::kOperator) {
       for (const NodeId node : action_.nodes)
@@ -275,15 +276,20 @@ std::vector<Action> faults_in_events(const Evidence& evidence, const History& hi
   for (const Record* event : history.events()) {
     if (!event->kind().starts_with("fault-")) continue;
     const std::uint64_t id = event_field(*event, "fault").number();
-    const std::int64_t time = history.plain_time(event->wall_time_ns());
+    const std::int64_t time =
+        history.plain_time(event->wall_time_ns()) -
+        static_cast<Duration>(event_field(*event, "earlier_ms").number()) * kMillisecond;
     if (const auto ended = active.extract(id)) found[ended.mapped()].end_ns = time;
     if (!is(*event, "fault-injected")) continue;
     const std::string line = field(*event, "order");
     const auto& alike = known[kind_in(line)];
-    if (alike.lower_bound({id, 0}) != alike.upper_bound({id, time + kSecond})) continue;
+    const auto order = fault::parse_order(line, history.state().names());
+    // The action of a failpoint begins when it fires.
+    const bool is_failpoint = order && order.value().kind->place == fault::Place::kPoint;
+    const std::int64_t latest = time + (is_failpoint ? order.value().lease : kSecond);
+    if (alike.lower_bound({id, 0}) != alike.upper_bound({id, latest})) continue;
     active[id] = found.size();
     Action& action = found.emplace_back(Action{.fault = id, .line = line, .start_ns = time});
-    const auto order = fault::parse_order(line, history.state().names());
     if (order && time + order.value().lease < evidence.now_ns)
       action.end_ns = time + order.value().lease;
   }
@@ -314,6 +320,22 @@ std::vector<Suspect> without_explained_exits(std::vector<Suspect> all, const His
   return kept;
 }
 
+// A node whose frozen process is killed is no longer frozen, although the fault lasts.
+void end_freezes_at_kills(std::vector<Suspect>& suspects) {
+  std::map<NodeId, std::vector<Suspect*>> freezes;
+  for (Suspect& suspect : suspects) {
+    if (!suspect.stops_guests() || suspect.spares_computer) continue;
+    for (const auto& [node, end] : suspect.victims) {
+      if (suspect.harm == Harm::kFreezes) {
+        freezes[node].push_back(&suspect);
+        continue;
+      }
+      for (Suspect* freeze : std::exchange(freezes[node], {}))
+        freeze->victims[node] = std::min(freeze->victims[node], suspect.start);
+    }
+  }
+}
+
 }  // namespace
 
 bool Suspect::affects(NodeId node, std::int64_t since) const {
@@ -341,6 +363,7 @@ std::vector<Suspect> suspects_of(const Evidence& evidence, const History& histor
     suspects.push_back(SuspectBuilder(history, std::move(action)).build(true));
   }
   std::ranges::stable_sort(suspects, {}, &Suspect::earliest);
+  end_freezes_at_kills(suspects);
   return without_explained_exits(std::move(suspects), history);
 }
 

@@ -1,6 +1,7 @@
 // Adds the outages that the replicated state does not show yet. It still says Running while a dead
 // node has not been detected, and for as long as the cluster has no quorum.
 #include <algorithm>
+#include <ranges>
 
 #include "cluster/state/outages.h"
 #include "cluster/state/vm_row.h"
@@ -115,6 +116,21 @@ Inquiry::Stoppage Inquiry::crash_of(const Role& vm) {
           "The cluster has not restarted the guest yet (RestartDelay)."};
 }
 
+// A VM has no outage if it was paused when it lost its node, but it is down all the same.
+void Inquiry::add_wait_for_room(const Role& vm) {
+  const auto wait = std::ranges::find_if(std::views::reverse(vm.events), [](const Record* event) {
+    return is(*event, "vm-waits-for-room") || is(*event, "vm-preempted");
+  });
+  const std::int64_t time = wait == vm.events.rend() ? now_ : (*wait)->wall_time_ns();
+  Draft* draft = absences_.at(object_of(vm.row->owner()), time);
+  const pb::Outage::Cause cause = draft != nullptr ? pb::Outage::HOST_LOST : pb::Outage::PREEMPTION;
+  if (draft == nullptr)
+    draft = &draft_for({Cause::Kind::kCluster, "No node could take VMs that should run."}, time);
+  add_interruption(
+      *draft, vm,
+      {.name = vm.name, .cause = cause, .start_ns = time, .from = name_of(vm.row->owner())});
+}
+
 void Inquiry::add_unrecorded_outages() {
   for (const Suspect& suspect : blame_.suspects()) {
     if (suspect.stops_cluster && suspect.end == kNever &&
@@ -128,6 +144,7 @@ void Inquiry::add_unrecorded_outages() {
   for (const Role& role : history_.roles()) {
     if (role.row == nullptr || still_down_.contains(&role)) continue;
     const pb::Vm& row = *role.row;
+    if (role.is_vm && row.waits_for_room()) add_wait_for_room(role);
     if (role.is_vm ? state_of(row) != VmState::kRunning : !is_wanted(state_, row)) continue;
     Stoppage stoppage = stoppages[row.owner()];
     if (stoppage.draft == nullptr || (stoppage.spares_computer && row.is_unclustered()))

@@ -150,7 +150,12 @@ std::vector<std::string> related_commands(const std::string& typed, const CLI::A
   constexpr std::size_t kShortestKeyword = 4;
   const std::string word = failsim::folded(typed);
   std::vector<std::string> paths;
-  find_commands(program, [&](const CLI::App* one) { return one->get_name() == word; }, paths);
+  // A noun such as "migration" also stands for its verb.
+  const std::string verb = word.ends_with("ion") ? word.substr(0, word.size() - 3) + "e" : word;
+  find_commands(
+      program,
+      [&](const CLI::App* one) { return one->get_name() == word || one->get_name() == verb; },
+      paths);
   for (const scenario::Alias& alias : all_aliases()) {
     if (last_word_of(alias.name) == word) paths.push_back(alias.name);
   }

@@ -6,6 +6,7 @@
 #include "cluster/diagnosis/diagnosis.h"
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
+#include "storage/posix_file.h"
 #include "tools/backend/client/nodes.h"
 
 namespace failsim::cli {
@@ -59,6 +60,11 @@ ProblemList read_problems(Client& client, const json::object& view) {
     add_node(ReasonId::kNodeCutOff, other.at("node"),
              other.at("quorum").as_bool() ? "It does not follow the same leader as the other nodes."
                                           : "It is not in contact with the quorum.");
+  }
+  if (const std::string directory = client.directory().path(); is_disk_full(directory)) {
+    append_problem(
+        rows, {ReasonId::kMachineDiskFull, cluster,
+               "The disk of " + directory + " is full, so its processes cannot write, and exit."});
   }
   if (view.contains("volume_pid") && view.at("volume_pid").is_null()) {
     append_problem(

@@ -56,10 +56,18 @@ const notesOf = (notes) => notes.length > 0 && h('ul', {key: 'notes', class: 'no
 
 /** @param {import('./chart.js').Outage[]} outages */
 function stillDownOf(outages, title = 'Still down') {
-  const groups = groupsOf(worstFirst(outages.filter(({end}) => !end)), ({type, why_still_down}) => [type, why_still_down]);
-  return cardOf('still-down bad', title, folds.firstOf('down', groups, ITEMS_SHOWN, (group) =>
-    h('li', {}, h('b', {}, subjectOf(group)), `, for ${lengthOf(group)}. `, causeFor(group, group[0].why_still_down ?? ''),
-        group.length > 1 && h('p', {class: 'small'}, fewNames(namesOf(group), 6)))));
+  const groups = groupsOf(
+      worstFirst(outages.filter(({end, why_still_down}) => !end || why_still_down)),
+      ({type, why_still_down}) => [type, why_still_down]);
+  return cardOf(
+      'still-down bad', title,
+      folds.firstOf(
+          'down', groups, ITEMS_SHOWN,
+          (group) =>
+              h('li', {}, h('b', {}, subjectOf(group)),
+                group[0].end ? '. ' : `, for ${lengthOf(group)}. `,
+                causeFor(group, group[0].why_still_down ?? ''),
+                group.length > 1 && h('p', {class: 'small'}, fewNames(namesOf(group), 6)))));
 }
 
 /** The dashboard also lists the problems of its stream with this.

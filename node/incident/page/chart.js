@@ -6,14 +6,15 @@ import {byName, counted, fewNames} from './wording.js';
 
 /**
  * @typedef {import('./dom.js').Part} Part
- * @typedef {{offset_ms: number, last_offset_ms: number, offset: string, text: string, objects: string[], events: number[],
- *   settings: {name: string, value: ?string}[]}} Step
- * @typedef {{name: string, type: 'vm' | 'role', kind: string, end: ?string, offset_ms: number, duration_ms: number,
- *   duration: string, restarted: boolean, is_estimate: boolean, is_deleted: boolean, from: ?string, to: ?string,
- *   why_still_down: ?string}} Outage
+ * @typedef {{offset_ms: number, last_offset_ms: number, offset: string, text: string, objects:
+ * string[], events: number[], settings: {name: string, value: ?string}[]}} Step
+ * @typedef {{name: string, type: 'vm' | 'role', kind: string, end: ?string, offset_ms: number,
+ * duration_ms: number, duration: string, restarted: boolean, is_left_off: boolean, is_estimate:
+ * boolean, is_deleted: boolean, from: ?string, to: ?string, why_still_down: ?string}} Outage
  * @typedef {{kind: string, text: string, faults: number[], line: ?string}} Cause
  * @typedef {{duration_ms: number, steps: Step[], affected: Outage[]}} Course
- * @typedef {{key: string, folds: import('./folding.js').Folds, origin?: Cause, onStep?: (step: Step) => void}} ChartOptions
+ * @typedef {{key: string, folds: import('./folding.js').Folds, origin?: Cause, onStep?: (step:
+ * Step) => void}} ChartOptions
  * @typedef {ChartOptions & {spanMs: number}} Chart
  */
 
@@ -53,13 +54,18 @@ export const worstFirst = (outages) => [...outages].sort((one, other) => +!other
  * @param {Outage[]} outages */
 function alikeOutages(outages) {
   if (outages.length <= UNFOLDED_OUTAGES) return worstFirst(outages).map((outage) => [outage]);
-  return groupsOf(worstFirst(outages), (one) => [one.type, one.kind, !one.end, one.restarted, one.is_deleted, one.why_still_down]).flatMap((alike) => {
-    let longest = Infinity;
-    return groupsOf(alike, ({duration_ms}) => {
-      if (duration_ms * 2 <= longest) longest = duration_ms;
-      return [longest];
-    });
-  });
+  return groupsOf(
+             worstFirst(outages),
+             (one) =>
+                 [one.type, one.kind, !one.end, one.restarted, one.is_left_off, one.is_deleted,
+                  one.why_still_down])
+      .flatMap((alike) => {
+        let longest = Infinity;
+        return groupsOf(alike, ({duration_ms}) => {
+          if (duration_ms * 2 <= longest) longest = duration_ms;
+          return [longest];
+        });
+      });
 }
 
 /** Returns the length of the axis. A step long after the last outage, such as a repair, would make the outages invisible.
@@ -101,13 +107,16 @@ function axisOf({spanMs}, title) {
 
 /** @param {Outage[]} outages */
 function fateOf(outages) {
-  const [{end, restarted, is_deleted, kind}] = outages;
+  const [{end, restarted, is_left_off, is_deleted, kind}] = outages;
   const [from, to] = [outages.map((one) => one.from), outages.map((one) => one.to)].map((nodes) => {
     const names = distinct(nodes).sort();
     return names.length > 2 ? counted(names.length, 'node') : names.join(' and ');
   });
   const place = from && to && outages.some((one) => one.from !== one.to) ? `${from} → ${to}` : from && `${to ? 'on' : 'was on'} ${from}`;
-  return [kind, place, end && restarted && 'restarted', is_deleted && 'deleted'].filter(Boolean).join(' · ');
+  return [
+    kind, place, end && restarted && 'restarted', is_left_off && 'left off', is_deleted && 'deleted'
+  ].filter(Boolean)
+      .join(' · ');
 }
 
 /** A group has thin bars for an even sample of its outages, which includes the first and the last.

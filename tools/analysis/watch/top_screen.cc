@@ -225,7 +225,9 @@ std::vector<TopRow> top_rows(const json::object& snapshot, const std::string& fi
   for (const auto& row : object_in(snapshot, "vms")) {
     const json::object& vm = row.value().as_object();
     ++vms_on[text_in(vm, "owner_node")];
-    rows.push_back(vm_row(vm, object_in(snapshot, "migrations"), problems));
+    TopRow& added = rows.emplace_back(vm_row(vm, object_in(snapshot, "migrations"), problems));
+    if (!flag_in(quorum_in(snapshot), "quorum"))
+      added.cells[1] = "Unknown (was " + added.cells[1] + ")";
   }
   std::ranges::sort(rows, {}, &TopRow::name);
   for (const auto& voter : array_in(quorum_in(snapshot), "nodes")) {

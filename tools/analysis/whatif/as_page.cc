@@ -12,9 +12,20 @@ namespace {
 constexpr std::size_t kMostFateRows = 100;
 constexpr std::size_t kMostPairRows = 30;
 
-// A case that VM load balancing will spoil has the colour of a warning.
+// A case that VM load balancing will spoil, or in which groups are down already, has the colour of
+// a warning.
 std::string_view style_of(const Outcome& outcome) {
-  return name(outcome.after_balancing ? Verdict::kStuck : verdict_of(outcome));
+  const Verdict least = outcome.already_down != 0 ? Verdict::kStuck : Verdict::kFine;
+  return name(outcome.after_balancing ? Verdict::kStuck : std::max(least, verdict_of(outcome)));
+}
+
+std::string cards_of(const Prediction& prediction) {
+  std::vector<Tally> tallies = tallies_of(prediction);
+  for (Tally& tally : tallies) {
+    if (prediction.outcomes.front().already_down != 0)
+      tally.worst = std::max(tally.worst, Verdict::kStuck);
+  }
+  return cards_html(tallies);
 }
 
 std::vector<NodeId> nodes_by_name(const Names& names) {
@@ -116,8 +127,7 @@ std::string section_of(const Prediction& prediction, CaseKind kind) {
 std::string change_section(const Answer& answer, const Prediction& changed) {
   std::string rows;
   for (const Cells& row : differences_of(answer.as_it_is, changed)) rows += html_row(row, "td");
-  return element("h2", "With " + html_of(changes_of(answer.changes))) +
-         cards_html(tallies_of(changed)) +
+  return element("h2", "With " + html_of(changes_of(answer.changes))) + cards_of(changed) +
          (rows.empty() ? element("p", "The change makes no difference in any case.")
                        : html_table(difference_headings(), rows));
 }
@@ -151,10 +161,12 @@ std::string as_page(const Answer& answer) {
   const Prediction& prediction = answer.as_it_is;
   const std::string title = "What if? Cluster " + html_of(prediction.state.cluster().name());
   std::string body = element("h1", title) + element("p", html_of(summary_of(prediction)) + ".") +
-                     cards_html(tallies_of(prediction));
+                     cards_of(prediction);
   body += warnings_html(answer.warnings);
+  std::string caveats;
   for (const std::string& caveat : caveats_of(answer.latest()))
-    body += element("p", html_of(caveat), "note stuck");
+    caveats += element("p", html_of(caveat));
+  if (!caveats.empty()) body += element("div", caveats, "note stuck");
   if (answer.changed) body += change_section(answer, *answer.changed);
   body += conclusions_html(answer);
   body += nodes_table(prediction);

@@ -1,10 +1,13 @@
 #include "tools/analysis/whatif/impairments.h"
 
+#include <map>
+
 #include "cluster/request/words.h"
 #include "cluster/state/networks.h"
 #include "cluster/state/storage_spaces.h"
 #include "cluster/state/witness.h"
 #include "tools/analysis/whatif/outcomes.h"
+#include "tools/check/wording.h"
 
 namespace failsim::whatif {
 namespace {
@@ -54,6 +57,7 @@ Impairments impairments_of(const DryRun& cluster, const Names& names) {
   add_impaired_networks(state, names, found.sentences);
   add_impaired_volumes(state, names, found.sentences);
   planner::Explainer explainer(state, {cluster.now() + state.cluster().passed_ns(), cluster.now()});
+  std::map<std::string, std::vector<std::string>> by_reason;
   for (const pb::Vm* group : state.groups()) {
     if (is_in_service(state, *group)) {
       ++found.running_groups;
@@ -61,8 +65,16 @@ Impairments impairments_of(const DryRun& cluster, const Names& names) {
       ++found.down_groups;
       GroupOutcome down{GroupOutcome::Kind::kDown, group->name(), kNoNode, kNoNode, 0, "", ""};
       explain_outcome(state, explainer, names, down);
-      found.sentences.push_back(down.group + " is down: " + down.reason + ".");
+      by_reason[down.reason].push_back(down.group);
     }
+  }
+  for (const auto& [reason, groups] : by_reason) {
+    found.sentences.push_back((groups.size() == 1
+                                   ? groups.front() + " is down: "
+                                   : groups.front() + " and " +
+                                         history::counted(groups.size() - 1, "other group") +
+                                         " are down. For each, ") +
+                              reason + ".");
   }
   return found;
 }

@@ -145,8 +145,11 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
            "No node of cluster " + description_.name + " answers at " + description_.subnet +
                (description_.nodes == 1 ? ".1" : ".1 to ." + std::to_string(description_.nodes)) +
                ", port " + std::to_string(kApiPort) + ".",
-           "Start it with: failsim up --dir " + shell_word(directory_.path().string()) +
-               ", or a single node with: failsim node start NODE.");
+           directory_.supervised()
+               ? "Look for the cause with: failsim fault list. Start a node with: failsim node "
+                 "start NODE."
+               : "Start it with: failsim up --dir " + shell_word(directory_.path().string()) +
+                     ", or a single node with: failsim node start NODE.");
     }
     const bool may_be_done = is_taken && !request.request_id.empty();
     if (round.no_quorum && !round.election && may_be_done) {

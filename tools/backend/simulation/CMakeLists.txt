@@ -1,5 +1,6 @@
 # The virtual world: the same members, with everything around them simulated.
 add_library(sim STATIC
+  account_audit.cc
   client.cc
   dependency_audit.cc
   dirty_pages.cc
@@ -29,4 +30,4 @@ add_library(sim STATIC
   world_evidence.cc
   world_processes.cc
   writer.cc)
-target_link_libraries(sim PUBLIC cluster evidence history http_routes power prepared_state)
+target_link_libraries(sim PUBLIC cluster evidence history http_routes incident power prepared_state)

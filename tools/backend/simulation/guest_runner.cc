@@ -6,6 +6,7 @@
 
 #include "cluster/vm/saved_state.h"
 #include "cluster/vm/task_result.h"
+#include "tools/backend/simulation/account_audit.h"
 #include "tools/backend/simulation/leader_loss_audit.h"
 #include "tools/backend/simulation/progress_audit.h"
 #include "tools/backend/simulation/restart_audit.h"
@@ -201,6 +202,7 @@ void GuestRunner::say_pause_reached() {
 void GuestRunner::destroy() {
   wake();
   ++work_;
+  if (guest_ != nullptr) host_.account_audit().guest_ended(vm_, host_.self(), is_executing());
   if (is_executing_) {
     host_.observer().guest_stops(host_.process(), vm_);
     is_executing_ = false;
@@ -303,9 +305,10 @@ void GuestRunner::resume_image() {
 void GuestRunner::present(DeviceState state) {
   guest_ = std::make_unique<Guest>(order_.config, std::move(state), host_.mistakes());
   host_.restart_audit().guest_began(vm_, guest_->device().boot_id, host_);
+  host_.account_audit().guest_began(vm_, host_.self(), order_.origin == pb::ORIGIN_FRESH);
   host_.progress_audit().postponed(vm_, write_interval());
   has_begun_ = false;
-  executed_to_ = host_.now();  // A migration may take the guest before it has executed.
+  executed_to_ = host_.now();
   phase_ = Phase::kPresent;
   dirty_rate_changed();
   reach_want();
@@ -508,6 +511,7 @@ void GuestRunner::drain_ended() {
 
 void GuestRunner::hold(TaskId job, std::function<void()> drained) {
   held_by_ = job;
+  held_at_ = host_.now();
   settle();
   host_.observer().source_paused(host_.process(), vm_, job);
   drained_ = std::move(drained);

@@ -60,7 +60,8 @@ class GuestRunner {
   bool is_unleased() const { return order_.is_unleased; }
   bool is_held() const { return held_by_ != 0; }
   bool is_executing() const { return is_executing_ && host_.now() < executes_until(); }
-  Time paused_at() const { return executed_to_; }
+  bool is_short_of_pages() const { return pauses_.is_short_of_pages(host_.local(host_.now())); }
+  Time paused_at() const { return held_at_; }
 
  private:
   enum class Phase { kAbsent, kStarting, kPresent, kSaving, kSaved, kFailed, kImageLost };
@@ -121,6 +122,7 @@ class GuestRunner {
   std::optional<Epoch> registered_epoch_;  // at the volume, by this guest
   bool is_appending_ = false;
   TaskId held_by_ = 0;
+  Time held_at_ = 0;
   std::function<void()> drained_;
 
   bool has_begun_ = false;     // the guest present has executed before

@@ -344,6 +344,7 @@ pb::PeerMessage::LiveReply Host::live(const std::string& guest_name, NodeId targ
     reply.set_counter(counter(guest_name));
     reply.set_boot_id(runner.boot_id());
     reply.set_executing(runner.is_executing());
+    reply.set_is_short_of_pages(runner.is_short_of_pages());
     const auto habit = target == kNoNode ? std::nullopt : runner.guest()->measured_habit();
     if (habit) tell_habit(*habit, reply);
   }

@@ -34,6 +34,7 @@ namespace failsim::sim {
 
 class GuestRunner;
 class Receiver;
+class AccountAudit;
 class LeaderLossAudit;
 class ProgressAudit;
 class RestartAudit;
@@ -72,6 +73,7 @@ struct HostWorld {
   RestartAudit& restart_audit;
   ProgressAudit& progress_audit;
   LeaderLossAudit& leader_loss_audit;
+  AccountAudit& account_audit;
 };
 
 // The machine of a host; it outlives the process.
@@ -141,6 +143,7 @@ class Host : public std::enable_shared_from_this<Host> {
   const HostQuality& quality() const { return world_.quality; }
   const DirtyRates& dirty_rates() const { return world_.dirty_rates; }
   history::Observer& observer() { return world_.observer; }
+  AccountAudit& account_audit() { return world_.account_audit; }
   LeaderLossAudit& leader_loss_audit() { return world_.leader_loss_audit; }
   ProgressAudit& progress_audit() { return world_.progress_audit; }
   RestartAudit& restart_audit() { return world_.restart_audit; }

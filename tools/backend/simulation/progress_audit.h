@@ -47,6 +47,10 @@ class ProgressAudit {
   // The simulation calls this once a second.
   void sample();
 
+  // Converts the time of an outage or an event. The result is right only while is_active().
+  Time simulated(std::int64_t time) const;
+  bool is_active() const { return is_active_; }
+
  private:
   struct Span {
     Time from = 0;
@@ -76,8 +80,6 @@ class ProgressAudit {
     Duration passed = 0;  // This is the sum of all advances of the clock.
   };
 
-  // Converts the time of an outage or an event.
-  Time simulated(std::int64_t time) const;
   void follow_advances(const ClusterState& state, std::uint64_t number);
   void follow_intent(const ClusterState& state, const pb::EventRecord& event, const pb::Vm& vm);
   bool can_report(NodeId node, NodeId leader) const;

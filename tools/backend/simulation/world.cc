@@ -132,6 +132,7 @@ void World::check_periodically() {
   restart_audit_.sample();
   progress_audit_.sample();
   leader_loss_audit_.sample();
+  account_audit_.sample();
   queue_.after(kSecond, [this] { check_periodically(); });
 }
 

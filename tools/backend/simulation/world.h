@@ -23,6 +23,7 @@
 #include "cluster/member/apply_cache.h"
 #include "node/incident/action_log.h"
 #include "tools/backend/prepared_state.h"
+#include "tools/backend/simulation/account_audit.h"
 #include "tools/backend/simulation/dependency_audit.h"
 #include "tools/backend/simulation/disk.h"
 #include "tools/backend/simulation/event_queue.h"
@@ -165,6 +166,8 @@ class World {
   // ---- evidence (world_evidence.h) ----
   // Whoever kills, freezes or stops a node as an operator would has to note that here.
   void note(incident::ActionNote note);
+  // Checks the account of the incidents now. The world also does so by itself from time to time.
+  void audit_account() { account_audit_.read_account(); }
   const incident::ActionLog& actions() const { return actions_; }
   std::int64_t wall_time() const { return config_.wall_time_origin + now(); }
 
@@ -261,6 +264,7 @@ class World {
   SharedVolume volume_;
   // Guests report to it until they are destroyed.
   ProgressAudit progress_audit_{*this, config_.host.quantum};
+  AccountAudit account_audit_{*this, progress_audit_, config_.host.quantum, config_.mistakes};
   history::Checker checker_;
   std::uint64_t last_checked_event_ = 0;
   Failpoints failpoints_;

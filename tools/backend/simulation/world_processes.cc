@@ -23,7 +23,8 @@ HostWorld World::host_world() {
   };
   return HostWorld{queue_,           network_,       volume_,         checker_,
                    config_.host,     dirty_rates_,   breakpoints_,    host_of,
-                   config_.mistakes, restart_audit_, progress_audit_, leader_loss_audit_};
+                   config_.mistakes, restart_audit_, progress_audit_, leader_loss_audit_,
+                   account_audit_};
 }
 
 bool World::create_process(NodeId node, const Process::Prepare& prepare) {
@@ -89,6 +90,7 @@ void World::power_on(NodeId node) {
 void World::note(incident::ActionNote note) {
   note.action.start_ns = wall_time();
   leader_loss_audit_.noted(note);
+  account_audit_.noted(note);
   actions_.add(note);
   if (config_.listener != nullptr) config_.listener->noted(note);
 }

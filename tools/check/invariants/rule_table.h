@@ -135,6 +135,27 @@ inline constexpr Rule kRules[] = {
      "that runs"},
     {"S45", "The loss of only the leader interrupts no VM on another node",
      "This invariant is checked only in the simulation, if no message is lost and nothing is slow"},
+    {"S46",
+     "If the account says that a VM was restarted, its guest booted during that outage. If it says "
+     "that the VM resumed, the same guest ran on. If it says that the VM is still down, no guest "
+     "runs",
+     "This invariant is checked only in the simulation, until a wall clock is wrong or quorum is "
+     "forced"},
+    {"S47",
+     "The guest of a VM was on the nodes that the account names for the start and the end of its "
+     "outage",
+     "This invariant is checked only in the simulation, until a wall clock is wrong or quorum is "
+     "forced"},
+    {"S48",
+     "If a guest runs until a fault or an operator ends it, the account names that as the cause of "
+     "its outage",
+     "This invariant is checked only in the simulation, until a wall clock is wrong or quorum is "
+     "forced"},
+    {"S49",
+     "The account gives no all-clear while a node is not running, or while a VM that died with its "
+     "host has been neither started nor dealt with",
+     "This invariant is checked only in the simulation, until a wall clock is wrong or quorum is "
+     "forced"},
     {"slots", "A node takes part in no more migrations than `MaximumParallelMigrations` allows"},
     {"handover", "Ownership of a VM changes only by the steps of the handover protocol"},
     {"L1", "After all faults are healed, there is one leader and every node is Up",

@@ -73,7 +73,6 @@ int show_job(Context& context, const Arguments& arguments) {
                 {{"job_id", "job"},
                  {"vm", "VM"},
                  {"job_state", "state", job_state_word},
-                 {"job_status", "JobStatus"},
                  "percent_complete",
                  {"destination_host", "destination"},
                  "cancellable",

@@ -1,7 +1,9 @@
 // The commands `object classes`, `list`, `show` and `query`, which read any class of the object
 // model.
 #include <algorithm>
+#include <map>
 
+#include "cluster/migration/outcome_words.h"
 #include "node/model/model.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/verb.h"
@@ -52,14 +54,31 @@ int list_objects(Context& context, const Arguments& arguments) {
   return 0;
 }
 
+// The codes mean something only to programs, which get them with --output json.
+json::object with_codes_in_words(json::object object) {
+  static const std::map<std::string, std::string> kFailures = {
+      {"S_OK", "none"},
+      {"E_BUSY", "another migration was in progress"},
+      {"E_FAIL", "see: failsim explain migration"}};
+  object.erase("migration_hresult");
+  object.erase("error_code");
+  for (auto& [key, value] : object) {
+    if (key == "migration_failure_reason" && !value.is_null()) value = kFailures.at(plain(value));
+    if ((key == "job_state" || key == "job_status" || key == "result") && !value.is_null())
+      value = std::string(outcome_word(plain(value)));
+    if (key == "error" && value.is_object()) value = plain(value.at("message"));
+  }
+  return object;
+}
+
 int show_object(Context& context, const Arguments& arguments) {
   const json::value object =
       context.client().get(objects_path(arguments) + "/" + percent_encoded(arguments.text("NAME")));
   if (context.json()) {
     context.output().data(object);
   } else {
-    context.output().fields(
-        with_numbers_in_words(model::find_class(arguments.text("CLASS")), object.as_object()));
+    context.output().fields(with_codes_in_words(
+        with_numbers_in_words(model::find_class(arguments.text("CLASS")), object.as_object())));
   }
   return 0;
 }

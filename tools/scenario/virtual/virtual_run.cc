@@ -158,7 +158,9 @@ Outcome run_virtual(const Scenario& scenario, const VirtualRunOptions& options) 
   if (spectator != nullptr)
     spectator->seated(world, backend.faults().injector(), backend.actions());
   world.start_all();
-  Outcome outcome = simulated_outcome(interpreter.run(), world, backend.faults());
+  Transcript transcript = interpreter.run();
+  world.audit_account();
+  Outcome outcome = simulated_outcome(std::move(transcript), world, backend.faults());
   if (options.evidence != nullptr) *options.evidence = sim::evidence_of(world);
   if (spectator != nullptr) spectator->ended(outcome);
   return outcome;

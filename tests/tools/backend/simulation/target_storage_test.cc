@@ -146,9 +146,8 @@ TEST_P(MoveWithVolumeFault, WaitsForAShortFaultOutsideTheBlackout) {
   migrate_until(MigrationState::kDataTransfer);
   inject(GetParam() + " for=8s");
   expect_success();
-  // Storage that does not answer pauses the guest after 2 s, and that pause ends on the target.
-  const Duration pause = GetParam() == "volume-stall" ? 6 * kSecond : 0;
-  EXPECT_LT(std::abs(last_job("web").statistics().downtime_ns() - pause), 500 * kMillisecond);
+  // A pause for storage is an outage of its own, which is no part of the blackout.
+  EXPECT_LT(last_job("web").statistics().downtime_ns(), 500 * kMillisecond);
 }
 
 TEST_P(MoveWithVolumeFault, KeepsTheMemoryThroughAShortFaultAfterTheOwnerHasChanged) {

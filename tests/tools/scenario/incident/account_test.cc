@@ -374,6 +374,79 @@ TEST(Account, AnAdvanceOfTheClockDoesNotSeparateAStopFromItsDrain) {
   EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("An operator stopped HV02."));
 }
 
+TEST(Account, KeepsEachVmWithItsNode) {
+  EXPECT_THAT(text_of(after({"fault: power-off all for=1s", "pause: 20s"})),
+              has("db was restarted on HV01. web was restarted on HV02."));
+}
+
+TEST(Account, GivesNoAllClearWhileALostVmStaysOff) {
+  std::vector<std::string> steps = {"do: property set group/web Priority 0", "do: node kill HV02",
+                                    "pause: 5s", "do: node start HV02", "pause: 5s"};
+  EXPECT_THAT(text_of(after(steps)),
+              AllOf(has("1 VM has not recovered.", "web stopped, and has not been started again."),
+                    Not(has("resumed"))));
+  steps.insert(steps.end(), {"do: vm start web", "pause: 5s"});
+  EXPECT_THAT(text_of(after(steps)), has("Nothing is wrong now.", "and was then left off."));
+}
+
+TEST(Account, CountsAPausedVmAmongThoseStillDown) {
+  const Evidence evidence =
+      after({"do: property set group/web PossibleOwners HV02", "do: vm pause web", "pause: 1s",
+             "do: node kill HV02", "pause: 5s"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("An operator killed HV02."));
+  EXPECT_THAT(text_of(evidence), has("1 VM has not recovered."));
+}
+
+TEST(Account, BlamesStorageForAPauseOnANodeWithQuorum) {
+  const Evidence evidence = after({"do: vm pause web", "fault: link-cut HV02<->volume for=60s",
+                                   "pause: 30s", "do: vm resume web", "pause: 60s"},
+                                  "profile: 2022");
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre(HasSubstr("(fault 1)")));
+}
+
+TEST(Account, FollowsAHungGuestToItsNextNode) {
+  const Evidence evidence =
+      after({"do: guest hang web", "pause: 30s", "do: node drain HV02", "pause: 20s"});
+  EXPECT_THAT(causes_for(evidence, "web"), ElementsAre("The guest of VM web hung."));
+  EXPECT_THAT(text_of(evidence), AllOf(has("web is still down after 50"), Not(has("resumed"))));
+  EXPECT_LT(migration_account_of(evidence, "web").value().downtime, kSecond);
+}
+
+TEST(Account, OfAHealthyDrainNamesNoInterruptionAtAnyMoment) {
+  for (const char* moment : {"migration(web).state == Move", "vm(web).owner != HV02"}) {
+    const Evidence evidence =
+        after({"do: node drain HV02", std::string("{expect: '") + moment + "', within: 10s}"});
+    EXPECT_EQ(account_of(evidence).findings, "No incident is recorded.") << moment;
+  }
+}
+
+TEST(Account, NamesAGuestThatMostlyWaitsForPages) {
+  const std::vector<std::string> steps = {
+      "do: migrate web --to HV03 --bandwidth 10MiB/s --downtime-limit 50ms --on-no-convergence "
+      "post-copy",
+      "{expect: vm(web).owner == HV03, within: 1min}", "fault: link-rate HV02->HV03 rate=1MiB/s",
+      "pause: 50s"};
+  EXPECT_THAT(text_of(after(steps, "",
+                            "vms:\n  web: {memory: 16MiB, dirty-rate: 400MiB/s, owner: HV02}\n")),
+              has("web waited for pages during most of a post-copy"));
+}
+
+TEST(Account, GivesNoAllClearWhileAntiAffineVmsShareANodeWithoutNeed) {
+  std::vector<std::string> steps = {"do: property set group/web AntiAffinityClassNames tier",
+                                    "do: property set group/db AntiAffinityClassNames tier",
+                                    "do: migrate db --to HV02", "pause: 5s"};
+  EXPECT_THAT(text_of(after(steps)), has("1 problem remains.", "is not kept apart"));
+  steps.insert(steps.end(), {"do: node pause HV01", "do: node pause HV03"});
+  EXPECT_THAT(text_of(after(steps)), Not(has("is not kept apart")));
+}
+
+TEST(MigrationAccount, NamesAFaultThatOnlyDelayedIt) {
+  EXPECT_THAT(migration_of(after({"do: migrate web --to HV03 --fault 'kill leader' --during setup",
+                                  "pause: 10s"}),
+                           "web"),
+              has("succeeded", "HV01 crashed (fault 1)."));
+}
+
 TEST(MigrationAccount, NamesWhatEndedTheJob) {
   const auto ended_by = [](const std::string& step) {
     return migration_of(

@@ -197,7 +197,7 @@ TrialRun run_of(const std::string& text, const fault::Kind& kind, Duration quant
   TrialRun run;
   run.scenario = "failsim: 2\nrecovery: 0s\nguest-quantum: " + in_text(quantum) + "\n" + text;
   run.quantum = quantum;
-  run.delays_storage = kind.place == fault::Place::kVolume;
+  run.delays_storage = kind.place == fault::Place::kVolume || kind.effect == fault::Effect::kGrey;
   const scenario::Loaded loaded = scenario::read_scenario("trial.yaml", run.scenario, "");
   if (!loaded.problems.empty()) {
     run.error = loaded.problems.front();

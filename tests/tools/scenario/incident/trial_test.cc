@@ -122,7 +122,9 @@ class Comparison {
                             std::max(overlap(run_.gaps.at(one.name), interval),
                                      overlap(run_.waits.at(one.name), interval) +
                                          (run_.delays_storage ? run_.quantum : 0));
-    if (excess > kTolerance + (one.restarted || one.end_ns == 0 ? boot : 0))
+    // The outage of a lost guest begins at its last write, which shows if the next one is not late.
+    const bool is_between_writes = one.restarted && interval.to - interval.from < run_.quantum;
+    if (!is_between_writes && excess > kTolerance + (one.restarted || one.end_ns == 0 ? boot : 0))
       object(tally_.overstated, "too long by " + std::to_string(excess / kMillisecond) + " ms",
              one.name, interval);
   }

@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "cluster/diagnosis/diagnosis.h"
 #include "cluster/planner/explainer.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/storage_spaces.h"
@@ -93,6 +94,10 @@ Night NightPlayer::play(Duration reboot_time) {
   std::ranges::stable_sort(night_.interruptions, {}, &Interruption::start);
   night_.displaced = groups_.displaced();
   night_.exposures = exposures_.exposures();
+  for (const diagnosis::Problem& problem : diagnosis::diagnose(state())) {
+    if (problem.reason == diagnosis::ReasonId::kGroupSharesNode)
+      night_.crowded.push_back(problem.name + " is not kept apart at the end. " + problem.cause);
+  }
   night_.end_state = state();
   return std::move(night_);
 }

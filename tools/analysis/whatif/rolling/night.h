@@ -68,6 +68,8 @@ struct Night {
   std::vector<Exposure> exposures;          // by start
   std::optional<NightFailure> failure;      // It happens at the end of the last patch.
   std::vector<std::string> displaced;       // groups that end on another node than they began on
+  // Each sentence names a group that ends beside one of its anti-affinity class without need.
+  std::vector<std::string> crowded;
   ClusterState end_state;
 };
 

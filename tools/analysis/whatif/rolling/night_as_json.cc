@@ -82,7 +82,8 @@ boost::json::object night_json(const Night& night) {
           {"nodes", array_of(night.patches, patch_json)},
           {"interruptions", array_of(night.interruptions, interruption_json)},
           {"exposures", array_of(night.exposures, exposure_json)},
-          {"displaced", array_of(night.displaced)}};
+          {"displaced", array_of(night.displaced)},
+          {"crowded", array_of(night.crowded)}};
 }
 
 }  // namespace

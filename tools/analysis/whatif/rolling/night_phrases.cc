@@ -157,7 +157,13 @@ std::vector<Tally> tallies_of(const Night& night) {
         (night.total < kSecond ? "" : ", after " + about(night.total));
     total.worst = Verdict::kNoQuorum;
   }
-  return {total, interruption_tally(night), risk_tally(night)};
+  std::vector<Tally> tallies = {total, interruption_tally(night), risk_tally(night)};
+  if (!night.failure && !night.crowded.empty()) {
+    tallies.push_back({"Anti-affinity",
+                       "violated at the end by " + history::counted(night.crowded.size(), "group"),
+                       Verdict::kCrowded});
+  }
+  return tallies;
 }
 
 std::vector<std::string> remarks_on(const NightAnswer& answer) {
@@ -181,6 +187,8 @@ std::vector<std::string> remarks_on(const NightAnswer& answer) {
     remarks.push_back("These groups end on another node than they began on: " +
                       first_few(night.displaced, 5) + ".");
   }
+  for (std::size_t i = 0; !night.failure && i < std::min<std::size_t>(night.crowded.size(), 5); ++i)
+    remarks.push_back(night.crowded[i]);
   return remarks;
 }
 
