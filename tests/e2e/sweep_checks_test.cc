@@ -147,8 +147,9 @@ TEST_F(DeepSweepChecks, ExcuseWhatTheProgramCouldNotKnowOrUndo) {
                 .find("harm"),
             std::string::npos)
       << result_;
-  EXPECT_EQ(outcome("1:answer-lost", "f vm shutdown web; f vm start web"), "harm not retried");
-  EXPECT_EQ(outcome("1:quorum-lost", "f vm shutdown web; f vm start web"), "gave-up");
+  EXPECT_EQ(outcome("1:answer-lost", "f vm shutdown web; f vm start web"), "harm off");
+  EXPECT_EQ(outcome("1:quorum-lost", "f vm shutdown web; f vm start web", {"--for", "10m"}),
+            "gave-up");
   EXPECT_EQ(outcome("start/B:node-paused", "is 'vm(web).owner == A' || f migrate web --to A"),
             "done");
 }

@@ -45,6 +45,11 @@ def not_passed(runs):
     return {case: run["problems"] for case, run in runs.items() if run["verdict"] != "pass"}
 
 
+def worst_problem(run):
+    """Leaves out the program's own output, which may have a time that was measured on real processes."""
+    return run["problems"][0].partition(" after it printed ")[0]
+
+
 def sweep_each(selections, words):
     """Returns the highest exit code and the runs of one sweep for each selection of cases."""
     results = [sweep(f"failsim fault sweep {selection} {words}") for selection in selections]
@@ -75,7 +80,7 @@ def check_program(name, is_whole):
     for first in {(run["check"], run["operation"]): run for run in reversed(failures)}.values():
         for _ in range(REPLAYS):
             again = sweep(first["replay"])[1][first["case"]]
-            assert again["problems"][:1] == first["problems"][:1], (first, again)
+            assert worst_problem(again) == worst_problem(first), (first, again)
         print(f"{name}: {first['case']} fails {REPLAYS} times in {REPLAYS}", flush=True)
 
 
