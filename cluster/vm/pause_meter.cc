@@ -5,8 +5,8 @@
 namespace failsim {
 namespace {
 
-// A guest that is stopped again and again may not get to write in between.
-constexpr std::size_t kUnwrittenPausesKept = 16;
+// A guest that is stopped again and again may not get to write or to report in between.
+constexpr std::size_t kPausesKept = 16;
 
 }  // namespace
 
@@ -100,6 +100,7 @@ bool PauseMeter::is_short_of_pages(Time now) const {
 }
 
 void PauseMeter::repeat_report() const {
+  for (const pb::Outage& pause : earlier_) report_(pause);
   if (latest_) report_(*latest_);
 }
 
@@ -124,6 +125,8 @@ void PauseMeter::count_wait(Time now) {
 }
 
 void PauseMeter::open(pb::Outage::Cause cause, std::int64_t start, bool is_wait) {
+  if (earlier_.size() == kPausesKept) earlier_.erase(earlier_.begin());
+  if (latest_) earlier_.push_back(*latest_);
   latest_.emplace();
   latest_->set_cause(cause);
   latest_->set_start_ns(start);
@@ -134,7 +137,7 @@ void PauseMeter::open(pb::Outage::Cause cause, std::int64_t start, bool is_wait)
 void PauseMeter::close(std::int64_t end) {
   latest_->set_end_ns(std::max({end, latest_->start_ns(), std::int64_t{1}}));
   recovered_.reset();
-  if (unwritten_.size() < kUnwrittenPausesKept) {
+  if (unwritten_.size() < kPausesKept) {
     unwritten_.push_back(*latest_);
   } else {
     unwritten_.back().set_end_ns(latest_->end_ns());

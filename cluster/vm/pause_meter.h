@@ -49,7 +49,7 @@ class PauseMeter {
   // Returns the record for the guest's journal, which outlives this node. It has the pauses that
   // the journal lacks, and an open one with the end that it has so far.
   pb::GuestProgress progress(NodeId node, Time now, Duration interval);
-  // Reports the latest pause again, for a Cluster service that has just started.
+  // Reports the latest pauses again, for a Cluster service that has just started.
   void repeat_report() const;
   bool is_paused() const { return latest_ && latest_->end_ns() == 0; }
   // Returns true if the guest has lately waited for pages for longer than it has run, by at least
@@ -71,6 +71,7 @@ class PauseMeter {
   Report report_;
   std::int64_t running_ns_ = 0;
   std::optional<pb::Outage> latest_;
+  std::vector<pb::Outage> earlier_;    // These came before the latest one.
   std::vector<pb::Outage> unwritten_;  // These have ended, and the journal lacks them.
   std::size_t being_written_ = 0;      // The write under way carries so many of them.
   std::optional<Time> awaits_lease_since_;
