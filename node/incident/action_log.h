@@ -33,8 +33,8 @@ struct ActionNote {
   What what = What::kBegan;
   // This is the node that performs a fault, or that the note is about. kNoNode is the supervisor.
   NodeId node = kNoNode;
-  Action action = {};    // Its `start_ns` is the time of the note.
-  bool is_kept = false;  // The fault that began outlives the process of `node`.
+  Action action = {};            // Its `start_ns` is the time of the note.
+  bool is_kept = false;          // The fault that began outlives the process of `node`.
   bool is_by_failpoint = false;  // A failpoint has injected the fault that began.
 };
 

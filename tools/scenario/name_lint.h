@@ -38,7 +38,7 @@ class NameLinter {
   const ClusterNames& names_ = nodes_.names;
   const NodeId last_node_ = nodes_.last;
   std::optional<ClusterState> imported_;
-  std::set<std::string> vms_;     // These VMs exist, or some action creates them.
+  std::set<std::string> vms_;  // These VMs exist, or some action creates them.
   std::set<std::string> command_labels_;
   std::set<std::string> labels_;  // These are the labels of the faults.
   std::vector<Problem> problems_;

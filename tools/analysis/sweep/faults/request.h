@@ -40,8 +40,8 @@ struct Request {
   // These are all texts in the body, and the words that say what it does, such as "drain". They are
   // case-folded.
   std::set<std::string> words;
-  std::string arguments;        // This is the body.
-  std::string id;               // This is the header Request-Id.
+  std::string arguments;  // This is the body.
+  std::string id;         // This is the header Request-Id.
   Origin origin;
   std::string command;  // If the command line sent it, this is a text such as "failsim vm list".
   std::string process;  // This then identifies the command's process, and differs between runs.

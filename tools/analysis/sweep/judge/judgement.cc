@@ -165,6 +165,7 @@ Shortfall compare_with_start(const RunHistory& history, const Ledger& ledger) {
 // Returns what failsim could not answer or observe. The program may have done anything instead.
 std::vector<Problem> doubts_about(const Run& run, const Baseline* baseline, const Ledger& ledger) {
   std::vector<Problem> doubts;
+  doubts.reserve(run.program.missing_commands.size());
   for (const std::string& call : run.program.missing_commands) {
     doubts.push_back(
         {kMissingCommandCheck, "the " + run.noun + " used what failsim lacks: " + call, call});

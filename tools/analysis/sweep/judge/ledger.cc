@@ -155,8 +155,8 @@ class Bookkeeper {
     std::set<std::string> moving;
     for (const incident::Record* event : history_.events) {
       if (!owner_in(*event).empty()) moving.erase(event->object());
-      if ((is(*event, "vm-moves") || is(*event, "group-moves")) && field(*event, "target") == node &&
-          reason_code(*event) == Why::NODE_RESUMED)
+      if ((is(*event, "vm-moves") || is(*event, "group-moves")) &&
+          field(*event, "target") == node && reason_code(*event) == Why::NODE_RESUMED)
         moving.insert(event->object());
     }
     return moving.empty() ? "" : *moving.begin();

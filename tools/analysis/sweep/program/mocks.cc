@@ -157,9 +157,9 @@ void prepare_powershells(const Options& options, const fs::path& scratch) {
   // Only a file has an exit code, and sets $? by it.
   for (const std::string& program : mocks->programs) {
     const std::string call = "& 'Mock-" + program + "' @args";
-    replace_file(folder / "programs" / ("Mock-" + failsim::folded(program) + ".ps1"),
-                 "$global:LASTEXITCODE = 0\nif ($MyInvocation.ExpectingInput) { $input | " + call +
-                     " } else { " + call + " }\nexit $global:LASTEXITCODE\n");
+    std::string script = "$global:LASTEXITCODE = 0\nif ($MyInvocation.ExpectingInput) { $input | ";
+    script.append(call).append(" } else { ").append(call).append(" }\nexit $global:LASTEXITCODE\n");
+    replace_file(folder / "programs" / ("Mock-" + failsim::folded(program) + ".ps1"), script);
   }
   for (const std::string& version :
        mocks->modules.empty() ? std::set<std::string>() : module_versions(options)) {
