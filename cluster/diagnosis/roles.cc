@@ -95,7 +95,7 @@ void Examination::check_group(const pb::Vm& group) {
   if (group.job() != 0) check_migration(group);
 }
 
-// Of the groups of one class on one node, only the first that could leave has the problem.
+// If several groups of a class share a node, only the first that could leave has the problem.
 void Examination::check_anti_affinity() {
   constexpr std::size_t kMostCandidates = 8;  // Each one costs a pass over its class.
   if (!state_.has_related_groups()) return;

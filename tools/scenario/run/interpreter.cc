@@ -30,7 +30,7 @@ Action with_task_numbers(Action action, const View& view) {
   for (std::string& word : action.words) {
     if (!word.starts_with("job(")) continue;
     const std::string name = word.substr(4, word.size() - 5);
-    if (view.task_number(name) != name) word = view.task_number(name);
+    if (name != "last" && view.task_number(name) != name) word = view.task_number(name);
   }
   return action;
 }
