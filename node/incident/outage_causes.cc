@@ -75,8 +75,8 @@ bool is_left_off_unasked(const Role& vm, const pb::Outage& outage) {
   for (const Record* event : std::views::reverse(vm.events)) {
     const bool is_later = event->wall_time_ns() >= outage.end_ns();
     if (enters(*event, "Running")) return !is_later;
-    if (event->context().is_requested() &&
-        (is_later ? !is(*event, "property") : is(*event, "vm-state")))
+    const bool is_setting = is(*event, "property") || is(*event, "migration-state");
+    if (event->context().is_requested() && (is_later ? !is_setting : is(*event, "vm-state")))
       return false;
   }
   return true;
