@@ -16,6 +16,7 @@ namespace {
 
 // A job keeps its own sum, because the VM keeps only its latest outages.
 void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
+  assign_jobs(change.state(), vm, outages);
   std::map<TaskId, Duration> growth;
   const auto share = [](const pb::Outage& one) {
     return is_downtime_of_job(one) ? length_of(one, 0) : 0;
@@ -253,10 +254,7 @@ void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause 
   if (change.command().finish_migration().vm() == name) record_blackout(change, outages);
   put_outages(change, vm, std::move(outages));
   const pb::Vm& held = *change.state().vm(name);
-  pb::Outage hold = new_outage(change, held, cause);
-  const pb::Outage& previous = *held.outages().rbegin();
-  if (previous.cause() == cause) hold.set_job(previous.job());
-  begin_outage(change, held, std::move(hold));
+  begin_outage(change, held, new_outage(change, held, cause));
 }
 
 void settle_outages_of(Change& change, const pb::Vm& vm) {

@@ -270,11 +270,6 @@ class Correction {
     return pause;
   }
 
-  bool precedes(const pb::Outage& outage, TaskId job) const {
-    const pb::Task* task = state_.task(job);
-    return task != nullptr && outage.start_ns() + kOrderDelay < task->created_wall_ns();
-  }
-
   void add(pb::Outage pause) {
     *pause.mutable_guest() = measured_.guest();
     if (pause.end_ns() == 0) pause.set_end_ns(end_by_blackout(outages_, pause));
@@ -284,9 +279,7 @@ class Correction {
     pb::Outage outage = as_outage(pause);
     outage.set_resumed_in_place(true);
     for (const pb::Outage& estimate : replaced_) {
-      if (estimate.job() != 0 && outages_overlap(estimate, outage) &&
-          !precedes(outage, estimate.job()))
-        outage.set_job(estimate.job());
+      if (estimate.job() != 0 && outages_overlap(estimate, outage)) outage.set_job(estimate.job());
     }
     insert_outage(outages_, std::move(outage));
   }
@@ -456,6 +449,27 @@ TaskId migration_between(const ClusterState& state, const pb::Vm& vm, std::int64
   return !task->complete() || start <= task->ended_wall_ns() ? task->id() : 0;
 }
 
+void assign_jobs(const ClusterState& state, const pb::Vm& vm, Outages& outages) {
+  const pb::Outage* previous = nullptr;
+  for (pb::Outage& outage : outages) {
+    // The outage of a lost guest begins at its last write, which may be a second before its end.
+    const Duration slack = outage.restarted() ? kSecond + kOrderDelay : kOrderDelay;
+    const pb::Task* task = state.task(outage.job());
+    if (previous != nullptr && previous->cause() == outage.cause() && !previous->restarted() &&
+        outage.cause() == pb::Outage::GUEST_FAILURE &&
+        outage.start_ns() <= previous->end_ns() + kOrderDelay) {
+      outage.set_job(previous->job());  // A guest that hangs has migrated.
+    } else if (task != nullptr && !outage.is_estimate() &&
+               outage.start_ns() + slack < task->created_wall_ns()) {
+      outage.clear_job();
+    } else if (outage.job() == 0 && outage.restarted()) {
+      outage.set_job(
+          migration_between(state, vm, outage.start_ns(), outage.start_ns() + kOrderDelay));
+    }
+    previous = &outage;
+  }
+}
+
 void insert_outage(Outages& outages, pb::Outage added) {
   Outages apart;
   for (pb::Outage& known : outages) {
@@ -483,9 +497,7 @@ void insert_outage(Outages& outages, pb::Outage added) {
       both.clear_resumed_in_place();
     }
     both.set_restarted(known.restarted() || added.restarted());
-    // A migration has no part in an outage that is known to have begun before it.
-    const bool is_earlier = first.job() == 0 && !first.is_estimate();
-    both.set_job(is_earlier ? 0 : known.job() != 0 ? known.job() : added.job());
+    both.set_job(known.job() != 0 ? known.job() : added.job());
     added = std::move(both);
   }
   const auto later = std::ranges::upper_bound(apart, added.start_ns(), {}, &pb::Outage::start_ns);

@@ -62,6 +62,9 @@ Duration added_downtime(const pb::Vm& vm, const Outages& outages);
 TaskId migration_between(const ClusterState& state, const pb::Vm& vm, std::int64_t start,
                          std::int64_t end);
 
+// Gives each outage to the migration during which it began. A correction may have moved its start.
+void assign_jobs(const ClusterState& state, const pb::Vm& vm, Outages& outages);
+
 // Adds an ended outage to ended ones, and joins it with those that it overlaps.
 void insert_outage(Outages& outages, pb::Outage added);
 

@@ -43,6 +43,7 @@ struct Cause {
   std::string object = {};
   std::string request_id = {};  // An operator's request has this Request-Id, if it is known.
   std::vector<std::string> stopped_nodes = {};  // An operator has stopped or turned off these.
+  bool is_quorum_loss = false;                  // The text says that too many votes were lost.
 };
 
 // An interval in which a VM, or a role without a VM, did not serve its clients.

@@ -149,9 +149,11 @@ Draft& Inquiry::draft_for(const Verdict& verdict, const std::string& symptom, st
   Cause cause;
   if (verdict.causes.empty()) {
     cause.text = symptom + " The cause is unknown.";
+    cause.is_quorum_loss = symptom == kQuorumSymptom;
     if (!verdict.candidates.empty()) cause.text += " Any of these could explain it:";
   } else {
     cause.kind = Cause::Kind::kOperator;
+    cause.is_quorum_loss = verdict.is_quorum_loss;
     cause.text = verdict.is_quorum_loss ? "Too many votes were lost:" : "Several faults combined:";
     time = history_.event_time(verdict.causes.back()->start);
   }

@@ -20,6 +20,8 @@ namespace failsim::incident {
 inline constexpr std::string_view kMayStillRun =
     "Guests may keep running on an isolated node until its lease expires.";
 
+inline constexpr const char* kQuorumSymptom = "Nodes lost contact with a majority of the votes.";
+
 // One occurrence of a step. Those of an incident that have the same pattern share a line.
 struct Remark {
   // "@" stands for the objects, "#" for the details, and "[was|were]" agrees with the objects.
@@ -128,9 +130,9 @@ class Inquiry {
   void follow_volume(const Record& event);
   Draft* incident_of_nodes(const std::vector<std::string>& nodes, std::int64_t time);
   void follow_local_events();
-  // `symptom` continues the word "Nodes", and heads the incident if its cause is unknown.
+  // `symptom` heads the incident if its cause is unknown.
   Draft& cause_of_lost_lease(NodeId node, std::int64_t time,
-                             const std::string& symptom = " could not renew their leases.");
+                             const std::string& symptom = "Nodes could not renew their leases.");
   std::vector<Setting> heartbeat_settings(const std::string& distance, std::int64_t time) const;
   std::vector<Setting> lease_settings(std::int64_t time) const;
 

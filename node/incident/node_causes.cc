@@ -375,16 +375,14 @@ Draft& Inquiry::cause_of_lost_lease(NodeId node, std::int64_t time, const std::s
   const Verdict verdict = blame_.for_lost_lease(node, time);
   Draft* absent = absences_.at(object_of(node), time);
   if (absent != nullptr && !verdict.is_quorum_loss) return *absent;
-  return draft_for(verdict, "Nodes" + symptom, time);
+  return draft_for(verdict, symptom, time);
 }
 
 void Inquiry::follow_local_events() {
   for (const auto& [node, events] : evidence_.local_events) {
     for (const LocalEvent& event : events) {
       if (event.id != kQuorumLost || event.wall_time_ns > now_) continue;
-      remark(cause_of_lost_lease(node, event.wall_time_ns,
-                                 " lost contact with a majority of the votes."),
-             event.wall_time_ns,
+      remark(cause_of_lost_lease(node, event.wall_time_ns, kQuorumSymptom), event.wall_time_ns,
              {"@ reported that [it|they] could not reach a quorum.", object_of(node)});
     }
   }

@@ -272,7 +272,7 @@ Draft& Inquiry::cause_of_storage_pause(const pb::Outage& outage) {
         !blame_.for_harm(Harm::kStallsVolume, node, nullptr, start, until).is_empty())
       return cause_of_silence(node, start, until);
   }
-  return cause_of_lost_lease(node, start, " lost access to shared storage.");
+  return cause_of_lost_lease(node, start, "Nodes lost access to shared storage.");
 }
 
 std::int64_t Inquiry::end_of_lease(std::int64_t time) const {

@@ -46,7 +46,7 @@ Inquiry::Stoppage Inquiry::stoppage_without_quorum(NodeId node) {
     }
   }
 
-  Draft& draft = draft_for(verdict, "Nodes lost contact with a majority of the votes.", lost);
+  Draft& draft = draft_for(verdict, kQuorumSymptom, lost);
   draft.is_unresolved = draft.has_failure = true;
   return {&draft,
           end_of_lease(lost),

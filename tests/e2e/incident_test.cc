@@ -51,6 +51,18 @@ class IncidentSources : public ClusterTest {
   }
 };
 
+TEST_F(IncidentSources, AFailedMigrationIsShownInWordsAndNotInCodes) {
+  start("virtual");
+  EXPECT_NE(run({"migrate", "web", "--to", "node-1", "--fault", "kill target"}).exit, 0);
+  for (const char* words :
+       {"object show vm web", "object show task 2", "object show job 2", "job show 2"}) {
+    const Outcome shown = run_text(words);
+    EXPECT_NE(shown.out.find("Failure"), std::string::npos) << words << shown.err;
+    for (const char* code : {"E_FAIL", "Exception", "5050", "hresult"})
+      EXPECT_EQ(shown.out.find(code), std::string::npos) << shown.out;
+  }
+}
+
 TEST_F(IncidentSources, RealProcessesAreExplainedWhileNoneAnswersAndAfterTheirSupervisorDied) {
   start("processes");
   lose_one_node();

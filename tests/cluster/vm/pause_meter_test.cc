@@ -38,6 +38,23 @@ TEST_F(Pauses, AWaitBelowTheThresholdIsNone) {
   EXPECT_TRUE(reported.empty());
 }
 
+TEST_F(Pauses, AGuestIsShortOfPagesWhileItWaitsForThemMostOfTheTime) {
+  Time now = 0;
+  const auto run_for_10_s = [&](Duration wait) {
+    for (const Time end = now + 10'000 * kMs; now < end; now += 100 * kMs) {
+      meter.begin_page_wait(now);
+      meter.end_page_wait(now + wait);
+      write(now + 99 * kMs, now + 99 * kMs);
+    }
+  };
+  run_for_10_s(40 * kMs);
+  EXPECT_FALSE(meter.is_short_of_pages(now));
+  run_for_10_s(90 * kMs);
+  EXPECT_TRUE(meter.is_short_of_pages(now));
+  EXPECT_FALSE(meter.is_short_of_pages(now + 3000 * kMs));
+  EXPECT_TRUE(reported.empty());
+}
+
 TEST_F(Pauses, OnlyAnOperatorsStopChangesSinceWhenTheGuestRuns) {
   meter.begin_service(10 * kMs);
   meter.stop(pb::Outage::STORAGE, 20 * kMs);

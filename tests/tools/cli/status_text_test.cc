@@ -245,6 +245,7 @@ TEST(Top, SaysThatStatesAreOldWithoutQuorum) {
   const std::vector<std::string> lines = frame_of(snapshot_of(status), 0).lines;
   EXPECT_EQ(lines[0], "Cluster lab has NO QUORUM: CORP-HV-11 reaches 1 of 3 votes.");
   EXPECT_EQ(lines[5], "Last known: 1 VM: 1 Running");
+  EXPECT_NE(lines[6].find("Unknown (was Running)"), std::string::npos) << lines[6];
 }
 
 TEST(Top, EscapeSequencesNeverBecomeCommands) {

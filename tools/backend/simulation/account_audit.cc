@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <ranges>
 
 #include "tools/backend/simulation/guest_runner.h"
@@ -14,6 +15,7 @@ namespace {
 using incident::Interruption;
 
 constexpr Duration kTimeToLearn = 10 * kSecond;
+constexpr const char* kGuestCrash = "guest-crash ";
 
 std::string at_text(Time time) {
   return " at " + std::to_string(time / kMillisecond) + " ms";
@@ -41,16 +43,19 @@ void AccountAudit::guest_ended(const std::string& guest, NodeId node, bool was_e
 void AccountAudit::noted(const incident::ActionNote& note) {
   noted_at_ = world_.now();
   const incident::Action& action = note.action;
-  const bool kills = action.kind == incident::Action::Kind::kKill ||
-                     action.line.starts_with("kill ") || action.line.starts_with("power-off ");
-  if (note.what == incident::ActionNote::What::kBegan && kills)
-    kills_.emplace(world_.now(), action);
+  const auto is_fault = [&action](const char* kind) { return action.line.starts_with(kind); };
+  const bool kills = action.kind == incident::Action::Kind::kKill || is_fault("kill ") ||
+                     is_fault("power-off ") || is_fault(kGuestCrash);
+  if (note.what != incident::ActionNote::What::kBegan || !kills) return;
+  kills_.emplace(world_.now(), action);
+  if (!is_fault(kGuestCrash)) troubles_.insert(world_.now());
 }
 
 const incident::Action* AccountAudit::killer_of(const Stay& stay) const {
   const auto [first, last] = kills_.equal_range(stay.to);
   const auto kill = std::find_if(first, last, [&stay](const auto& entry) {
-    return std::ranges::count(entry.second.nodes, stay.node) != 0;
+    return entry.second.line.starts_with(kGuestCrash) ||
+           std::ranges::count(entry.second.nodes, stay.node) != 0;
   });
   return stay.was_executing && kill != last ? &kill->second : nullptr;
 }
@@ -58,6 +63,8 @@ const incident::Action* AccountAudit::killer_of(const Stay& stay) const {
 // A reading takes time in proportion to the events and the VMs, so it is paid for by new events.
 void AccountAudit::sample() {
   constexpr std::size_t kFewestEvents = 30;
+  if (!std::ranges::all_of(world_.nodes(), std::bind_front(&World::has_quorum, &world_)))
+    troubles_.insert(world_.now());
   const ClusterState& state = newest_state(world_);
   if (state.cluster().last_event() < next_event_) return;
   next_event_ = state.cluster().last_event() +
@@ -82,6 +89,7 @@ void AccountAudit::read_account() {
       if (one.is_still_down()) check_still_down(*vm, one);
       check_nodes(one, stays);
       check_cause(incident.cause, one, stays);
+      if (incident.cause.is_quorum_loss) check_quorum_loss(one);
     }
   }
   if (account.is_all_clear) check_all_clear(state);
@@ -148,21 +156,37 @@ void AccountAudit::check_nodes(const Interruption& one, const Stays& stays) {
 void AccountAudit::check_cause(const incident::Cause& cause, const Interruption& one,
                                const Stays& stays) {
   const Time start = progress_.simulated(one.start_ns);
-  if (one.cause != pb::Outage::HOST_LOST) return;
+  if (one.cause != pb::Outage::HOST_LOST && one.cause != pb::Outage::GUEST_FAILURE) return;
   for (const Stay& stay : stays) {
     const bool is_its_end = stay.to != kNever && std::abs(stay.to - start) <= tolerance_ &&
                             world_.names().node(stay.node) == one.from;
     const incident::Action* killer = is_its_end ? killer_of(stay) : nullptr;
-    if (killer == nullptr) continue;
+    if (killer == nullptr ||
+        killer->line.starts_with(kGuestCrash) != (one.cause == pb::Outage::GUEST_FAILURE))
+      continue;
     const bool is_named = killer->fault != 0
                               ? std::ranges::count(cause.faults, killer->fault) != 0
                               : std::ranges::count(cause.stopped_nodes, one.from) != 0;
-    world_.checker().expect("S48", is_named,
-                            is_named ? ""
-                                     : "the guest of VM " + one.name + " ran until " + one.from +
-                                           " was killed" + at_text(stay.to) +
-                                           ", but the account says: " + cause.text);
+    world_.checker().expect(
+        "S48", is_named,
+        is_named ? ""
+                 : "the guest of VM " + one.name + " ran until it was killed on " + one.from +
+                       at_text(stay.to) + ", but the account says: " + cause.text);
   }
+}
+
+// A loss of quorum that stops a guest outlasts its lease, so a sample has seen it.
+void AccountAudit::check_quorum_loss(const Interruption& one) {
+  if (one.cause != pb::Outage::LEASE_EXPIRED && one.cause != pb::Outage::STORAGE) return;
+  const Time start = progress_.simulated(one.start_ns);
+  const Time end = one.end_ns == 0 ? world_.now() : progress_.simulated(one.end_ns);
+  const auto trouble = troubles_.lower_bound(start - kTimeToLearn);
+  const bool is_true =
+      world_.now() - start < kSecond || (trouble != troubles_.end() && *trouble <= end + kSecond);
+  world_.checker().expect("S48", is_true,
+                          is_true ? ""
+                                  : "the account says that a loss of quorum stopped VM " +
+                                        one.name + at_text(start) + ", but every node had quorum");
 }
 
 void AccountAudit::check_all_clear(const ClusterState& state) {

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,13 +46,14 @@ class AccountAudit {
   };
   using Stays = std::vector<Stay>;
 
-  // Returns the fault or the kill that ended the stay, or null.
+  // Returns the fault or the kill that ended the stay, or null. A crash of a guest names no node.
   const incident::Action* killer_of(const Stay& stay) const;
   void check_end(const incident::Interruption& one, const Stays& stays);
   void check_still_down(const pb::Vm& vm, const incident::Interruption& one);
   void check_nodes(const incident::Interruption& one, const Stays& stays);
   void check_cause(const incident::Cause& cause, const incident::Interruption& one,
                    const Stays& stays);
+  void check_quorum_loss(const incident::Interruption& one);
   void check_all_clear(const ClusterState& state);
 
   World& world_;
@@ -60,6 +62,7 @@ class AccountAudit {
   const Mistakes mistakes_;
   std::map<std::string, Stays> stays_;
   std::multimap<Time, incident::Action> kills_;
+  std::set<Time> troubles_;  // At these times, a node was killed or was seen without quorum.
   Time noted_at_ = 0;
   std::uint64_t next_event_ = 0;
 };

@@ -148,7 +148,7 @@ inline constexpr Rule kRules[] = {
      "forced"},
     {"S48",
      "If a guest runs until a fault or an operator ends it, the account names that as the cause of "
-     "its outage",
+     "its outage. It blames a loss of quorum only if a node has lacked quorum",
      "This invariant is checked only in the simulation, until a wall clock is wrong or quorum is "
      "forced"},
     {"S49",

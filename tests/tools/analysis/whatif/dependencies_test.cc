@@ -121,6 +121,20 @@ TEST(Dependencies, AnImpairedClusterNeverReadsAsIfEverythingRuns) {
             3U);
 }
 
+TEST(Dependencies, ThePageOfAnImpairedClusterHasOneBannerAndNothingGreen) {
+  const std::string page = as_page(answer_for(three_nodes(R"(volumes: {Data: {state: offline}}
+vms:
+  a: {owner: A, memory: 1GiB, volume: Data}
+  b: {owner: B, memory: 1GiB, volume: Data}
+  c: {owner: C, memory: 1GiB}
+)"),
+                                              {.only = {"node"}}));
+  EXPECT_NE(page.find("2 already down; the rest runs"), std::string::npos) << page;
+  EXPECT_EQ(page.find("fine\""), std::string::npos) << page;
+  EXPECT_NE(page.find("note stuck"), std::string::npos);
+  EXPECT_EQ(page.find("note stuck"), page.rfind("note stuck"));
+}
+
 TEST(Dependencies, TheRisksOfAGroupTellARestartFromAnOutage) {
   const ClusterFile file = cluster_of(three_nodes(kConnected));
   const std::vector<Risk> risks = risks_of(Forecast(file.state, file.names), "sql").value();

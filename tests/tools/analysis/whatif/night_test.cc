@@ -74,6 +74,25 @@ TEST(PatchNight, ListsAVmThatDoesNotConvergeWithItsPause) {
             "MigrationMoveTimeout in Move, where the last pages need 16 s");
 }
 
+TEST(PatchNight, NamesAntiAffineGroupsThatEndOnOneNodeWithoutNeed) {
+  const auto night_with_b_on = [](const std::string& node) {
+    return night_for(
+        three_nodes("vms:\n  a: {owner: A, memory: 1GiB, AntiAffinityClassNames: [db]}\n"
+                    "  b: {owner: " +
+                    node +
+                    ", memory: 1GiB, AntiAffinityClassNames: [db]}\n"
+                    "  c: {owner: C, memory: 1GiB, AntiAffinityClassNames: [db]}\n"));
+  };
+  for (const auto& [node, used] : {std::pair("A", 2U), std::pair("B", 3U)}) {
+    const Night night = night_with_b_on(node).night;
+    std::set<NodeId> owners;
+    for (const auto& [name, vm] : night.end_state.vms()) owners.insert(vm->owner());
+    ASSERT_EQ(owners.size(), used) << node;
+    EXPECT_EQ(night.crowded.size(), 3 - owners.size()) << node;
+    EXPECT_EQ(tallies_of(night).back().worst == Verdict::kCrowded, owners.size() < 3) << node;
+  }
+}
+
 TEST(PatchNight, SaysWhichDirtyRateItAssumes) {
   const auto assumption = [](const std::string& vms) {
     const NightAnswer answer = night_for(three_nodes(vms));
