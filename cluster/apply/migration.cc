@@ -400,11 +400,12 @@ void apply_report_digest(Change& change, const pb::Command::ReportDigest& comman
   row.mutable_job()->mutable_statistics()->set_digest(
       command.match() ? pb::MigrationStatistics::DIGEST_MATCH
                       : pb::MigrationStatistics::DIGEST_MISMATCH);
-  change.vm_event("digest", command.vm(), row.job().target())
+  // The VM may have been renamed since the command was proposed.
+  change.vm_event("digest", row.job().vm(), row.job().target())
       .number("job_id", command.job())
       .flag("match", command.match())
       .text("detail", command.detail());
-  change.applied().vms.insert(command.vm());
+  change.applied().vms.insert(row.job().vm());
   if (!command.match()) record_corrupt_memory(change, row);
   change.state().put(std::move(row));
 }

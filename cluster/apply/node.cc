@@ -90,11 +90,20 @@ bool has_room(const ClusterState& state, const pb::Vm& vm, const pb::Node& node)
   return holds_it || vm.config().memory_bytes() <= state.memory_free(node);
 }
 
+void forget_reason_of_stop(pb::Vm& vm) {
+  vm.clear_asked_to_fail();
+  vm.clear_fails_because();
+  vm.clear_fails_for();
+  vm.clear_is_preempted();
+  vm.clear_stopped_for_drain();
+}
+
 // Off, whoever is waiting for it.
 void take_off(Change& change, pb::Vm& vm) {
   if (state_of(vm) != VmState::kTurnedOff) change.announce(vm, VmState::kTurnedOff);
   if (vm.has_saved_state()) vm.set_state(static_cast<std::uint32_t>(VmState::kSaved));
   vm.set_want(pb::GUEST_ABSENT);
+  vm.clear_asked_to_fail();
   close_undo_disks(change, vm);
 }
 
@@ -154,6 +163,7 @@ void leave_failed(Change& change, const pb::Vm& found, const Error& error, Why::
   vm.set_waits_for_room(false);
   vm.clear_waits_for_others();
   vm.set_left_failed(true);
+  vm.set_gives_up(false);  // It stays, so whoever waits for its resources gets an answer.
   vm.set_retry_at_ns(retry_after_failover_limit(change.state(), vm));
   begin_retry_round(vm);
   change.put(std::move(vm));
@@ -273,17 +283,14 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   vm.clear_retry_at_ns();
   vm.clear_waits_for_others();
   vm.set_gives_up(false);
-  vm.set_asked_to_fail(false);
-  vm.clear_fails_because();
-  vm.clear_fails_for();
   if (vm.only_group()) vm.clear_moves_to();
   if (is_in_place) note_restart(*vm.mutable_restarts_ns(), now);
   const bool is_to_start = !vm.has_operation() && has_to_run && !vm.only_group();
   // Unless its node died while it was being stopped.
   const bool was_stopped = (vm.is_preempted() || vm.stopped_for_drain() || vm.stopped_with_host()) &&
                            (state_of(vm) == VmState::kSaved || state_of(vm) == VmState::kTurnedOff);
-  vm.clear_is_preempted();
-  vm.clear_stopped_for_drain();
+  // A stop that goes on keeps its reason, from which its end knows to start the VM again.
+  if (!vm.has_operation() || is_starting(vm)) forget_reason_of_stop(vm);
   vm.clear_stopped_with_host();
   if (is_to_start && was_stopped) {
     change.begin(vm, VmMethod::kStartUp, no_task);  // from its saved state, if it has one

@@ -14,6 +14,9 @@
 namespace failsim {
 namespace {
 
+// A guest that can write does so within this time after its start.
+constexpr Duration kLongestFirstWrite = 200 * kMillisecond;
+
 // A job keeps its own sum, because the VM keeps only its latest outages.
 void put_outages(Change& change, const pb::Vm& vm, Outages outages) {
   assign_jobs(change.state(), vm, outages);
@@ -170,13 +173,17 @@ bool replaces_unreported_guest(const Change& change, const pb::Vm& vm) {
 // The target node of a successful migration has measured the blackout.
 void record_blackout(const Change& change, Outages& outages) {
   const pb::Command::FinishMigration& finish = change.command().finish_migration();
-  const auto estimate = std::ranges::find_if(outages, [&finish](const pb::Outage& outage) {
-    return outage.job() == finish.job() && outage.cause() == pb::Outage::LIVE_MIGRATION &&
-           outage.end_ns() != 0;
-  });
+  const auto is_handover = [&finish](const pb::Outage& outage) {
+    return outage.job() == finish.job() && outage.end_ns() != 0 &&
+           (outage.cause() == pb::Outage::LIVE_MIGRATION ||
+            (finish.resumed_ns() > outage.end_ns() && !outage.resumed_in_place() &&
+             !outage.restarted()));
+  };
+  const auto estimate = std::ranges::find_if(outages, is_handover);
   if (estimate == outages.end()) return;
   pb::Outage blackout = *estimate;
-  outages.erase(estimate);
+  // An estimate that has merged with an earlier pause stays, and only becomes longer.
+  if (blackout.cause() == pb::Outage::LIVE_MIGRATION) outages.erase(estimate);
   if (finish.resumed_ns() != 0)
     blackout.set_end_ns(with_all_advances(change.state(), finish.resumed_ns()));
   blackout.set_start_ns(
@@ -218,10 +225,10 @@ void record_boot_in_jobs(Change& change, const pb::Vm& vm) {
                          std::min(outage->start_ns(), failure_time_of(change, vm)), kNever);
 }
 
-// A guest that has booted may be saved and restored before the outage ends.
+// A guest that has booted may be restored or migrated before the outage ends.
 void record_boot_before_restore(Change& change, const pb::Vm& vm) {
   const pb::Outage* outage = open_outage(vm);
-  if (outage == nullptr || vm.origin() != pb::ORIGIN_SAVED_STATE ||
+  if (outage == nullptr || vm.origin() == pb::ORIGIN_FRESH ||
       !has_booted_during(*outage, change.row_before(vm)))
     return;
   Outages outages(vm.outages().begin(), vm.outages().end());
@@ -265,6 +272,11 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
     const pb::Vm& before = change.row_before(vm);
     if (!is_open && is_in_service(before)) {
       begin_outage(change, vm, new_outage(change, before, *cause));
+    } else if (!is_open && is_in_service(vm) && !is_starting(vm)) {
+      // A guest that was saved while it hung, for example, is of no use when it is restored.
+      pb::Outage outage = new_outage(change, vm, *cause);
+      outage.set_is_measured(vm.is_hung());  // It never executes, so its node has no pause to add.
+      begin_outage(change, vm, std::move(outage));
     } else if (has_migrated && open_wait(vm) != nullptr) {
       record_blackout_before_wait(change, vm);
     } else if (holds_next_guest(change, vm)) {
@@ -276,6 +288,12 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
     return;
   }
   if (!is_open && !has_migrated) return;
+  // A guest that is lost cannot obey a request to stop, so the request counts only when it is done.
+  if (is_open && vm.has_operation() && !has_migrated &&
+      !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) &&
+      (!is_in_service(vm) || open_outage(vm)->guest().boot_id() == vm.boot_id())) {
+    return;
+  }
   Outages outages(vm.outages().begin(), vm.outages().end());
   if (is_open) end_outage(change, vm, outages.back());
   // The node was only out of reach. If the guest did pause, its hypervisor reports that.
@@ -325,17 +343,21 @@ void record_pauses(Change& change, const pb::GuestPauses& measured) {
 
 // A lost guest that the journal does not know has never written, so its whole life was an outage.
 void record_silent_guest(Change& change, const pb::Command::VmStep& step) {
-  const pb::Vm* vm = step.history().empty() ? nullptr : change.state().vm(step.vm());
+  const pb::Vm* vm = step.running_ns() == 0 ? nullptr : change.state().vm(step.vm());
   if (vm == nullptr || vm->outages().empty() || open_outage(*vm) != nullptr) return;
   Outages outages(vm->outages().begin(), vm->outages().end());
   pb::Outage& last = outages.back();
-  const pb::GuestPauses& writer = *step.history().rbegin();
+  const pb::GuestPauses& writer =
+      step.history().empty() ? pb::GuestPauses::default_instance() : *step.history().rbegin();
   const std::int64_t began = std::max(
       last.not_before_ns(), outages.size() == 1 ? 0 : outages[outages.size() - 2].end_ns() + 1);
   const bool has_written = std::pair(writer.guest().epoch(), writer.guest().boot_id()) >=
                            std::pair(last.guest().epoch(), last.guest().boot_id());
-  if (has_written || !last.restarted() || began < writer.last_write_ns() ||
-      last.start_ns() - began < 2 * writer.write_interval_ns()) {
+  // The journal of a guest that an older release has started says nothing.
+  if (step.history().empty() && last.not_before_ns() == 0) return;
+  if (has_written || !last.restarted() || began <= writer.last_write_ns() ||
+      last.start_ns() - began <
+          2 * (step.history().empty() ? kLongestFirstWrite : writer.write_interval_ns())) {
     return;
   }
   last.set_start_ns(began);

@@ -87,7 +87,8 @@ void NetworkWatch::prune(Decision& decision, const BrokenLinks& rifts, Duration 
     });
   });
   const NodeSet outside = stays == 0 ? 0 : rifts.all() & ~stays;
-  if (!outside_.has_lasted(outside, view.now, timeout) || outside == 0) return;
+  if (!outside_.has_lasted({outside, view.detector.long_gaps()}, view.now, timeout) || outside == 0)
+    return;
   if ((stays & bit_of(view.self)) == 0) {
     better_leaders_ = stays;
     return;

@@ -47,7 +47,7 @@ class NetworkWatch {
   void prune(Decision& decision, const BrokenLinks& rifts, Duration timeout);
 
   Steady<std::string> networks_;  // as the bytes of their command
-  Steady<NodeSet> outside_;
+  Steady<std::pair<NodeSet, std::uint64_t>> outside_;
   NodeSet better_leaders_ = 0;
 };
 

@@ -469,6 +469,7 @@ void Member::Service::apply_entry(const EntryPtr& entry) {
                     " differs from the leader's, so this node stops: evict it and add a new node");
   }
   if (applied.nodes) bulletins_.ask_soon();  // this node may have become one that is granted leases
+  if (command->has_node_up()) detector_.joined(command->node_up().node(), now_);
   leadership_.applied(now_, *command, applied, entry->index());
   if (command->has_request()) hand_over_pause_rules();
   last_seen_.entry_applied(command->wall_time_ns());

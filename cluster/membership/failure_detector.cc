@@ -23,6 +23,12 @@ void FailureDetector::know(const std::vector<NodeId>& nodes, Time now) {
   }
 }
 
+void FailureDetector::joined(NodeId node, Time now) {
+  if (find(node) == nullptr || peers_[node].incarnation != 0) return;
+  peers_[node].last_heard = now;
+  routes_[node].fill({now, 0});
+}
+
 bool FailureDetector::heard(NodeId node, Incarnation incarnation,
                             const pb::PeerMessage::Heartbeat& beat, Time now) {
   if (find(node) == nullptr) return false;
@@ -45,6 +51,7 @@ bool FailureDetector::heard(NodeId node, Incarnation incarnation,
 
 void FailureDetector::forgive(Duration gap) {
   if (gap == 0) return;
+  if (gap > detection_times_->shortest()) ++long_gaps_;
   for (Peer& peer : peers_) peer.last_heard += gap;
   for (Routes& routes : routes_) {
     for (Route& route : routes) route.last_heard += gap;

@@ -30,12 +30,17 @@ class FailureDetector {
 
   // Those that are new count as heard at `now`, too.
   void know(const std::vector<NodeId>& nodes, Time now);
+  // Another member has seen the node join. If this one has never heard it, its silence counts from
+  // `now`, because a new node learns only from the log whom it has to send heartbeats to.
+  void joined(NodeId node, Time now);
   // Takes a beat unless an equal or newer one of that node came before (a delayed or replayed beat
   // must not keep a dead node alive). Returns whether it was taken.
   bool heard(NodeId node, Incarnation incarnation, const pb::PeerMessage::Heartbeat& beat,
              Time now);
   // This member itself did not run for `gap`: what others failed to say meanwhile proves nothing.
   void forgive(Duration gap);
+  // Counts the gaps that were longer than a detection time. What others said before is outdated.
+  std::uint64_t long_gaps() const { return long_gaps_; }
   // A longer detection time applies at once. A shorter one applies only after it has passed
   // once, because the other members need time to learn of it and to send at their new interval.
   void times_changed(const TimeByDistance& before, Time now);
@@ -102,6 +107,7 @@ class FailureDetector {
   // By the number of the member: each beat of each of them looks here.
   std::vector<Peer> peers_;
   std::vector<Routes> routes_;
+  std::uint64_t long_gaps_ = 0;
 };
 
 }  // namespace failsim

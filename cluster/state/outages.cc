@@ -109,7 +109,10 @@ bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
            (unended == nullptr || unended->start_ns() > estimate.end_ns());
   }
   if (unended != nullptr) {
-    estimate.set_start_ns(std::min(unended->start_ns(), estimate.end_ns()));
+    // The journal has shown that the guest wrote nothing after the blackout had begun.
+    const bool is_dated = estimate.is_measured() && estimate.cause() == pb::Outage::LIVE_MIGRATION;
+    estimate.set_start_ns(
+        std::min(unended->start_ns(), is_dated ? estimate.start_ns() : estimate.end_ns()));
     estimate.set_is_estimate(estimate.spans_other_guest());
     correct_cause(estimate, *unended);
     if (estimate.is_wait()) {
@@ -305,7 +308,7 @@ class Correction {
         (vm_.in_service_ns() > stopped || vm_.in_service_ns() <= pause.start_ns());
     const bool is_after_stop = pause.start_ns() >= stopped;
     const bool was_only_starting =
-        is_after_stop && !is_same_guest(pause.guest(), guest_id_of(vm_)) &&
+        (is_after_stop || pause.end_ns() == 0) && !is_same_guest(pause.guest(), guest_id_of(vm_)) &&
         std::ranges::any_of(outages_, [&pause](const pb::Outage& outage) {
           return !outage.resumed_in_place() && outage.start_ns() <= pause.start_ns() &&
                  pause.start_ns() < outage.end_ns();
@@ -313,7 +316,7 @@ class Correction {
     if (loss != outages_.end()) {
       if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
     } else if (pause.end_ns() == 0 && pause.cause() != pb::Outage::LIVE_MIGRATION &&
-               was_stopped_next) {
+               was_stopped_next && !was_only_starting) {
       pause.set_end_ns(stopped);
     } else if (is_after_stop && pause.start_ns() < vm_.in_service_ns()) {
       pause.set_start_ns(vm_.in_service_ns());
@@ -462,7 +465,7 @@ void assign_jobs(const ClusterState& state, const pb::Vm& vm, Outages& outages) 
     } else if (task != nullptr && !outage.is_estimate() &&
                outage.start_ns() + slack < task->created_wall_ns()) {
       outage.clear_job();
-    } else if (outage.job() == 0 && outage.restarted()) {
+    } else if (outage.job() == 0 && outage.restarted() && outage.cause() != pb::Outage::RESTART) {
       outage.set_job(
           migration_between(state, vm, outage.start_ns(), outage.start_ns() + kOrderDelay));
     }
@@ -489,6 +492,7 @@ void insert_outage(Outages& outages, pb::Outage added) {
     const bool has_survived = both.resumed_in_place() || (added.is_measured() && !both.restarted());
     both.set_is_estimate(first.is_estimate() || (both.is_estimate() && has_survived &&
                                                  is_same_guest(both.guest(), first.guest())));
+    both.set_spans_other_guest(known.spans_other_guest() || added.spans_other_guest());
     if (both.spans_other_guest()) both.set_is_estimate(true);
     // A later report of the first guest must still find that another one has taken over.
     if (first.cause() == pb::Outage::LIVE_MIGRATION && !first.resumed_in_place() &&

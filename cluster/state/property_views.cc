@@ -134,8 +134,11 @@ Value status_of(const ClusterState& state, const pb::Node& node) {
 Value usual_value(const ClusterState& state, const std::string& object, const PropertySpec& spec) {
   if (spec.kind == ObjectKind::kGroup && spec.name == "PersistentState") {
     const pb::Vm* group = state.group(object);
-    return Value::dword(group != nullptr && (is_wanted(state, *group) || group->left_failed()) ? 1
-                                                                                               : 0);
+    const bool is_to_run =
+        group != nullptr &&
+        (is_wanted(state, *group) || group->left_failed() || group->asked_to_fail() ||
+         group->is_preempted() || (group->stopped_for_drain() && group->has_operation()));
+    return Value::dword(is_to_run ? 1 : 0);
   }
   return default_in_profile(state, object, spec);
 }

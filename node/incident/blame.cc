@@ -121,7 +121,8 @@ Verdict Blame::for_lost_quorum(std::int64_t time) const {
   const std::int64_t plain = history_.plain_time(time);
   Suspects causes = active(time, time);
   std::erase_if(causes, [&](const Suspect* suspect) {
-    return !takes_node_out(*suspect) || !cover_all_networks({suspect}) || suspect->earliest > plain;
+    return !takes_node_out(*suspect) || suspect->spares_log || !cover_all_networks({suspect}) ||
+           suspect->earliest > plain;
   });
   if (causes.empty()) return {};
   const std::set<NodeId> voters = history_.voters(time);

@@ -121,7 +121,7 @@ void Inquiry::describe_end(Draft& draft, const Role& vm, const pb::Outage& outag
   }
   if (const auto job = jobs_.find(outage.job()); job != jobs_.end() && one.end_ns != 0) {
     const std::string target = name_of(job->second.link.second);
-    if (one.to.empty() && job->second.failure == nullptr) one.to = target;
+    if (one.to.empty() && !one.restarted && job->second.failure == nullptr) one.to = target;
     if (one.to == target && one.from != target && !one.restarted &&
         !is_resumption_measured(job->second, outage))
       one.to.clear();
@@ -316,8 +316,8 @@ const Suspect* Inquiry::killer_of(const Role& vm, const pb::Outage& outage) cons
   });
   if (outage.resumed_in_place() || killer == suspects.end()) return nullptr;
   const bool was_frozen = std::ranges::any_of(suspects, [&](const Suspect* one) {
-    return one->harm == Harm::kFreezes && one->stops_guests() && one->start <= (*killer)->start &&
-           one->affects(node, (*killer)->start);
+    return one->harm == Harm::kFreezes && one->stops_guests() &&
+           one->start + kHandover <= (*killer)->start && one->affects(node, (*killer)->start);
   });
   return was_frozen ? nullptr : *killer;
 }
@@ -415,9 +415,11 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
         during, [code](const Record* event) { return reason_code(*event) == code; });
     return found == during.end() ? nullptr : *found;
   };
+  if (const Verdict crash = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, start, start);
+      !crash.causes.empty())
+    return draft_of(*crash.causes.front());
   if (!during.empty() && during.front()->wall_time_ns() == start &&
-      during.front()->context().is_requested() &&
-      blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, start, start).is_empty()) {
+      during.front()->context().is_requested()) {
     const Record& event = *during.front();
     return is(event, "guest") ? requested_as(event, sentence(event))
                               : requested(event, " made " + vm.name + " fail.");
@@ -445,8 +447,12 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
           history_.value({ObjectKind::kResource, vm_resource(vm.name)}, "RestartDelay", start)
               .value_or(0)) *
       kMillisecond;
-  const std::int64_t from =
+  std::int64_t from =
       outage.is_estimate() ? blame_.before(start, delay + 2 * detection + kSecond) : start;
+  // The guest may have crashed during the previous outage.
+  if (&outage != &vm.outages.front() && std::prev(&outage)->end_ns() + 1 >= start &&
+      !std::prev(&outage)->restarted())
+    from = std::min(from, std::prev(&outage)->start_ns());
   const Verdict crash = blame_.for_harm(Harm::kCrashesGuest, kNoNode, &vm, from,
                                         std::min(blame_.after(start, kSecond), end_of(outage)));
   if (!crash.causes.empty()) return draft_of(*crash.causes.front());

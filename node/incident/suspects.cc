@@ -100,6 +100,7 @@ class SuspectBuilder {
       suspect_.slows_transfers = effect == kHold || effect == kRate ||
                                  ((effect == kDelay || effect == kLoss) && !is_slight);
     }
+    suspect_.spares_log = only == fault::Traffic::kHeartbeat;
     if (is_slight || only == fault::Traffic::kData) nature_.harm = Harm::kNone;
     const bool is_of_volume =
         !action_.links.empty() && std::ranges::all_of(action_.links, fault::is_of_volume);

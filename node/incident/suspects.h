@@ -31,6 +31,7 @@ struct Suspect {
   bool is_own_exit = false;
   bool may_exit = false;         // The node's process may give up.
   bool spares_computer = false;  // Unclustered VMs keep running.
+  bool spares_log = false;       // The Raft log still gets through, so no vote is lost.
   bool breaks_transfers = false;
   bool slows_transfers = false;
   bool is_failpoint = false;

@@ -12,6 +12,7 @@
 #include "cluster/state/cluster_state.h"
 #include "cluster/state/node_trouble.h"
 #include "cluster/state/vm_files.h"
+#include "cluster/state/vm_transition.h"
 
 namespace failsim::history {
 namespace {
@@ -508,7 +509,8 @@ void Checker::expect(const std::string& rule, bool held, const std::string& text
 
 void Checker::check_handover_traces(const ClusterState& state) {
   for (const auto& [name, vm] : state.vms()) {
-    const bool runs = vm->want() == pb::GUEST_RUNNING && !vm->has_operation();
+    const bool runs =
+        vm->want() == pb::GUEST_RUNNING && !vm->has_operation() && !is_held_still(state, *vm);
     tell(history::TraceExpected{guest_name_of(*vm), runs});
   }
 }

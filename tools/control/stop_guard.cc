@@ -49,16 +49,19 @@ bool has_majority_without(const Cluster& cluster, const Quorum& quorum,
   return std::cmp_greater_equal(votes, quorum.needed);
 }
 
-// Waits until the cluster has marked every node without a process as Down, or never can.
+// Waits until the cluster misses every member without a process, or never can.
 Task<> wait_until_exits_are_noticed(Cluster& cluster) {
   const auto has_exited = [&](const NodeRow& row) {
     return row.is_up && !cluster.runs_service(row.id);
+  };
+  const auto is_dead_witness = [&](const Quorum::Seat& seat) {
+    return is_witness(seat.id) && seat.is_present && !cluster.runs_service(seat.id);
   };
   const Deadline deadline(cluster);
   do {
     const Quorum quorum = cluster.quorum();
     if (!quorum.has_votes()) co_return;
-    if (quorum.is_led) {
+    if (quorum.is_led && std::ranges::none_of(quorum.seats, is_dead_witness)) {
       const std::vector<NodeRow> rows = co_await cluster.nodes();
       if (std::ranges::none_of(rows, has_exited)) co_return;
     }

@@ -37,6 +37,19 @@ TEST(QuorumView, AWitnessOnAnEmptyStoreIsHeard) {
   EXPECT_TRUE(detector.heard(kDiskWitness, Incarnation{1} << 32, echo, 0));
 }
 
+TEST(FailureDetector, ANewNodeHasTheWholeDetectionTimeAfterItHasJoined) {
+  const TimeByDistance detection_times{{}, kSecond, kSecond};
+  FailureDetector detector(1, {2, 3}, detection_times, 0);
+  pb::PeerMessage::Heartbeat beat;
+  beat.set_sequence(1);
+  ASSERT_TRUE(detector.heard(3, Incarnation{1} << 32, beat, 0));
+  detector.joined(2, 5 * kSecond);
+  detector.joined(3, 5 * kSecond);
+  EXPECT_FALSE(detector.calls_silent(1, 2, 5900 * kMillisecond));
+  EXPECT_TRUE(detector.calls_silent(1, 2, 6100 * kMillisecond));
+  EXPECT_TRUE(detector.calls_silent(1, 3, 5100 * kMillisecond));
+}
+
 TEST(QuorumView, OneAloneHasNone) {
   const QuorumView view = of_three([](NodeId node) { return node == 1; });
   EXPECT_FALSE(view.has_votes());

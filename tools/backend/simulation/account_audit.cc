@@ -16,6 +16,8 @@ using incident::Interruption;
 
 constexpr Duration kTimeToLearn = 10 * kSecond;
 constexpr const char* kGuestCrash = "guest-crash ";
+// It may be named as a cause, but need not be, because unclustered guests survive it.
+constexpr const char* kServiceCrash = "service-crash ";
 
 std::string at_text(Time time) {
   return " at " + std::to_string(time / kMillisecond) + " ms";
@@ -45,7 +47,7 @@ void AccountAudit::noted(const incident::ActionNote& note) {
   const incident::Action& action = note.action;
   const auto is_fault = [&action](const char* kind) { return action.line.starts_with(kind); };
   const bool kills = action.kind == incident::Action::Kind::kKill || is_fault("kill ") ||
-                     is_fault("power-off ") || is_fault(kGuestCrash);
+                     is_fault("power-off ") || is_fault(kServiceCrash) || is_fault(kGuestCrash);
   if (note.what != incident::ActionNote::What::kBegan || !kills) return;
   kills_.emplace(world_.now(), action);
   if (!is_fault(kGuestCrash)) troubles_.insert(world_.now());
@@ -54,8 +56,10 @@ void AccountAudit::noted(const incident::ActionNote& note) {
 const incident::Action* AccountAudit::killer_of(const Stay& stay) const {
   const auto [first, last] = kills_.equal_range(stay.to);
   const auto kill = std::find_if(first, last, [&stay](const auto& entry) {
-    return entry.second.line.starts_with(kGuestCrash) ||
-           std::ranges::count(entry.second.nodes, stay.node) != 0;
+    const incident::Action& action = entry.second;
+    return action.line.starts_with(kGuestCrash) ||
+           (!action.line.starts_with(kServiceCrash) &&
+            std::ranges::count(action.nodes, stay.node) != 0);
   });
   return stay.was_executing && kill != last ? &kill->second : nullptr;
 }
@@ -134,9 +138,10 @@ void AccountAudit::check_still_down(const pb::Vm& vm, const Interruption& one) {
 }
 
 void AccountAudit::check_nodes(const Interruption& one, const Stays& stays) {
+  const auto& names = newest_state(world_).names();
   const auto was_on = [&](const std::string& name, Time from, Time to) {
     return std::ranges::any_of(stays, [&](const Stay& stay) {
-      return world_.names().node(stay.node) == name && stay.from <= to + tolerance_ &&
+      return names.node(stay.node) == name && stay.from <= to + tolerance_ &&
              stay.to >= from - tolerance_;
     });
   };
@@ -159,14 +164,19 @@ void AccountAudit::check_cause(const incident::Cause& cause, const Interruption&
   if (one.cause != pb::Outage::HOST_LOST && one.cause != pb::Outage::GUEST_FAILURE) return;
   for (const Stay& stay : stays) {
     const bool is_its_end = stay.to != kNever && std::abs(stay.to - start) <= tolerance_ &&
-                            world_.names().node(stay.node) == one.from;
+                            newest_state(world_).names().node(stay.node) == one.from;
     const incident::Action* killer = is_its_end ? killer_of(stay) : nullptr;
     if (killer == nullptr ||
         killer->line.starts_with(kGuestCrash) != (one.cause == pb::Outage::GUEST_FAILURE))
       continue;
-    const bool is_named = killer->fault != 0
-                              ? std::ranges::count(cause.faults, killer->fault) != 0
-                              : std::ranges::count(cause.stopped_nodes, one.from) != 0;
+    // Several faults may have struck the node at once.
+    const auto [first, last] = kills_.equal_range(stay.to);
+    const bool is_named = std::any_of(first, last, [&](const auto& entry) {
+      const incident::Action& kill = entry.second;
+      if (&kill != killer && std::ranges::count(kill.nodes, stay.node) == 0) return false;
+      return kill.fault != 0 ? std::ranges::count(cause.faults, kill.fault) != 0
+                             : std::ranges::count(cause.stopped_nodes, one.from) != 0;
+    });
     world_.checker().expect(
         "S48", is_named,
         is_named ? ""

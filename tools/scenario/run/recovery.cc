@@ -206,7 +206,8 @@ void Recovery::look_at_work(const ClusterState& state, Problems& found) const {
     if (task->complete() || stands_still_as_asked(*task)) continue;
     if (is_excused(group_of_object(state, task->object()))) continue;
     // It waits for one that stands still, or for its slot.
-    const bool empties_node = task->kind() == "drain" || task->kind() == "stop-unclustered-vms";
+    const bool empties_node = task->kind() == "drain" || task->kind() == "evict" ||
+                              task->kind() == "stop-unclustered-vms";
     const bool waits = task->has_job() ? waits_for_its_turn(task->job()) : empties_node;
     if (waits && some_stand_still) continue;
     found.push_back({"L3", "task " + std::to_string(id) + " (" + task->kind() + " of " +

@@ -5,5 +5,6 @@ settings: {SameSubnetThreshold: 12}
 vms:
   web: {memory: 8MiB, modelled: true, owner: node-1}
 steps:
-  - fault: power-off node-1 for=6s
+  - at: 1s
+    fault: power-off node-1 for=6s
   - pause: 15s
