@@ -143,11 +143,20 @@ void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
   outage.set_end_ns(std::max({end_time_of(change, vm), outage.start_ns(), std::int64_t{1}}));
   if (has_booted_during(outage, vm)) outage.set_restarted(true);
   outage.set_resumed_in_place(is_same_guest(outage.guest(), guest_id_of(vm)) &&
-                              owner_lives(change.state(), vm));
+                              (owner_lives(change.state(), vm) || is_pinned(change.state(), vm)));
   if (!holds_memory(vm)) outage.clear_resumed_in_place();
   // The guest may have recovered before its node could say so, or may never have stopped.
   if (outage.is_wait() || (outage.cause() == pb::Outage::HOST_LOST && outage.resumed_in_place()))
     outage.set_is_estimate(true);
+  // The cluster only ordered this pause, and a guest that is gone may never have obeyed.
+  if (outage.cause() == pb::Outage::STORAGE && !outage.resumed_in_place())
+    outage.set_is_estimate(true);
+  // The guest that was being started may have run, although its node could not report it.
+  const pb::Vm& before = change.row_before(vm);
+  if (!holds_memory(vm) && is_starting(before) && before.boot_id() != outage.guest().boot_id()) {
+    outage.set_is_estimate(true);
+    outage.set_spans_other_guest(true);
+  }
 }
 
 // Once the VM's host is lost, the cluster no longer knows whether the guest there runs.
@@ -264,6 +273,14 @@ void end_outage_before_hold(Change& change, const pb::Vm& vm, pb::Outage::Cause 
   begin_outage(change, held, new_outage(change, held, cause));
 }
 
+// A guest that is lost cannot obey a request to stop, so the request counts only when it is done.
+bool is_stopping_lost_guest(const ClusterState& state, const pb::Vm& vm) {
+  if (!vm.has_operation()) return false;
+  const pb::GuestId& lost = open_outage(vm)->guest();
+  if (is_same_guest(lost, guest_id_of(vm))) return !is_in_service(vm) && !owner_lives(state, vm);
+  return !is_in_service(vm) || lost.boot_id() == vm.boot_id();
+}
+
 void settle_outages_of(Change& change, const pb::Vm& vm) {
   const bool is_open = open_outage(vm) != nullptr;
   const pb::Command::FinishMigration& finish = change.command().finish_migration();
@@ -288,12 +305,7 @@ void settle_outages_of(Change& change, const pb::Vm& vm) {
     return;
   }
   if (!is_open && !has_migrated) return;
-  // A guest that is lost cannot obey a request to stop, so the request counts only when it is done.
-  if (is_open && vm.has_operation() && !has_migrated &&
-      !is_same_guest(open_outage(vm)->guest(), guest_id_of(vm)) &&
-      (!is_in_service(vm) || open_outage(vm)->guest().boot_id() == vm.boot_id())) {
-    return;
-  }
+  if (is_open && !has_migrated && is_stopping_lost_guest(change.state(), vm)) return;
   Outages outages(vm.outages().begin(), vm.outages().end());
   if (is_open) end_outage(change, vm, outages.back());
   // The node was only out of reach. If the guest did pause, its hypervisor reports that.

@@ -119,6 +119,13 @@ bool correct_estimate(pb::Outage& estimate, const pb::GuestPauses& measured) {
       estimate.set_cause(unended->cause());
       estimate.set_is_wait(unended->is_wait());
     }
+  } else if (estimate.cause() == pb::Outage::STORAGE && !measured.pauses().empty()) {
+    // The guest was stopped during its last pause.
+    const pb::Outage& last = *measured.pauses().rbegin();
+    if (last.start_ns() < estimate.end_ns() && last.end_ns() + kOrderDelay >= estimate.end_ns()) {
+      estimate.set_start_ns(last.start_ns());
+      estimate.set_is_estimate(estimate.spans_other_guest());
+    }
   }
   return false;
 }
@@ -263,7 +270,8 @@ class Correction {
   }
 
   Duration shutdown_in(const pb::Outage& outage) const {
-    return outage.cause() == pb::Outage::HOST_LOST ? 0 : shutdown_time_of(state_, vm_);
+    const bool was_saved = outage.cause() == pb::Outage::OFFLINE_MOVE && !outage.restarted();
+    return outage.cause() == pb::Outage::HOST_LOST || was_saved ? 0 : shutdown_time_of(state_, vm_);
   }
 
   pb::Outage as_outage(pb::Outage pause) const {

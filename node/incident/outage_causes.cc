@@ -22,6 +22,13 @@ bool enters(const Record& event, std::string_view state) {
   return is(event, "vm-state") && field(event, "to") == state;
 }
 
+bool was_unclustered(const Role& vm, std::int64_t time) {
+  for (const Record* event : between(vm.events, time + 1, kNever)) {
+    if (is(*event, "vm-clustered")) return field(*event, "is_clustered") == "true";
+  }
+  return vm.row != nullptr && vm.row->is_unclustered();
+}
+
 enum class Ending : std::uint8_t { kRunning, kUnknown, kOff };
 
 // A guest that is being started runs before an event says so, if its start succeeds.
@@ -30,6 +37,11 @@ Ending ending_of(const Role& vm, const pb::Outage& outage) {
   std::string next;
   for (const Record* event : vm.events) {
     if (!is(*event, "vm-state")) continue;
+    // The VM was turned off as the outage ended, or its node said at once that its guest was gone.
+    const Duration after_end = event->wall_time_ns() - outage.end_ns();
+    if (enters(*event, "TurnedOff") && after_end >= 0 && after_end <= kHandover &&
+        (after_end == 0 || field(*event, "from") == "Running"))
+      return Ending::kOff;
     if (event->wall_time_ns() <= outage.end_ns()) {
       state = field(*event, "to");
     } else if (next.empty()) {
@@ -62,7 +74,7 @@ std::string first_host_of(const Role& vm, const pb::Outage& outage, std::string 
       return field(*event, "from");
   }
   for (const Record* event : between(vm.events, outage.start_ns() + 1, outage.end_ns())) {
-    if (is(*event, "owner")) return field(*event, "to") == named ? field(*event, "from") : named;
+    if (is(*event, "owner")) return field(*event, "from");
   }
   return named;
 }
@@ -306,8 +318,9 @@ Draft& Inquiry::cause_of_freeze(const pb::Outage& outage) {
 const Suspect* Inquiry::killer_of(const Role& vm, const pb::Outage& outage) const {
   constexpr Duration kLongestWriteInterval = 1100 * kMillisecond;
   const std::int64_t start = history_.plain_time(outage.start_ns());
-  const bool is_unclustered = vm.row != nullptr && vm.row->is_unclustered();
-  const NodeId node = outage.guest().node();
+  const bool is_unclustered = was_unclustered(vm, outage.start_ns());
+  const NodeId node =
+      state_.names().find_node(first_host_of(vm, outage, name_of(outage.guest().node())));
   const Suspects suspects =
       blame_.active(outage.start_ns(), blame_.after(outage.start_ns(), kLongestWriteInterval));
   const auto killer = std::ranges::find_if(suspects, [&](const Suspect* one) {
@@ -315,8 +328,9 @@ const Suspect* Inquiry::killer_of(const Role& vm, const pb::Outage& outage) cons
            one->affects(node, start + 1) && !(one->spares_computer && is_unclustered);
   });
   if (outage.resumed_in_place() || killer == suspects.end()) return nullptr;
+  // A freeze that the guest has outlived was that of an earlier process.
   const bool was_frozen = std::ranges::any_of(suspects, [&](const Suspect* one) {
-    return one->harm == Harm::kFreezes && one->stops_guests() &&
+    return one->harm == Harm::kFreezes && one->stops_guests() && start <= one->start + kHandover &&
            one->start + kHandover <= (*killer)->start && one->affects(node, (*killer)->start);
   });
   return was_frozen ? nullptr : *killer;
@@ -343,7 +357,7 @@ Draft& Inquiry::cause_of_lost_host(const Role& vm, const pb::Outage& outage) {
                                     : draft_for(blame_.for_silence(node, start, end_of(outage)),
                                                 name_of(node) + " became unreachable.", start);
   const Suspect* suspect = draft.suspect;
-  const bool is_unclustered = vm.row != nullptr && vm.row->is_unclustered();
+  const bool is_unclustered = was_unclustered(vm, outage.start_ns());
   if (suspect == nullptr || (suspect->spares_computer && is_unclustered)) return draft;
   const std::int64_t struck = history_.event_time(suspect->start);
   // The guest may have stopped earlier, and its node's measurement of that died with the node.
@@ -449,7 +463,8 @@ Draft& Inquiry::cause_of_guest_failure(const Role& vm, const pb::Outage& outage)
       kMillisecond;
   std::int64_t from =
       outage.is_estimate() ? blame_.before(start, delay + 2 * detection + kSecond) : start;
-  // The guest may have crashed during the previous outage.
+  // The guest may have crashed before its start was reported, or during the previous outage.
+  if (start == outage.not_before_ns()) from = std::min(from, blame_.before(start, detection));
   if (&outage != &vm.outages.front() && std::prev(&outage)->end_ns() + 1 >= start &&
       !std::prev(&outage)->restarted())
     from = std::min(from, std::prev(&outage)->start_ns());

@@ -16,8 +16,11 @@ using incident::Interruption;
 
 constexpr Duration kTimeToLearn = 10 * kSecond;
 constexpr const char* kGuestCrash = "guest-crash ";
-// It may be named as a cause, but need not be, because unclustered guests survive it.
-constexpr const char* kServiceCrash = "service-crash ";
+
+bool kills_node(const incident::Action& action) {
+  return action.kind == incident::Action::Kind::kKill || action.line.starts_with("kill ") ||
+         action.line.starts_with("power-off ");
+}
 
 std::string at_text(Time time) {
   return " at " + std::to_string(time / kMillisecond) + " ms";
@@ -44,22 +47,17 @@ void AccountAudit::guest_ended(const std::string& guest, NodeId node, bool was_e
 
 void AccountAudit::noted(const incident::ActionNote& note) {
   noted_at_ = world_.now();
-  const incident::Action& action = note.action;
-  const auto is_fault = [&action](const char* kind) { return action.line.starts_with(kind); };
-  const bool kills = action.kind == incident::Action::Kind::kKill || is_fault("kill ") ||
-                     is_fault("power-off ") || is_fault(kServiceCrash) || is_fault(kGuestCrash);
-  if (note.what != incident::ActionNote::What::kBegan || !kills) return;
-  kills_.emplace(world_.now(), action);
-  if (!is_fault(kGuestCrash)) troubles_.insert(world_.now());
+  if (note.what != incident::ActionNote::What::kBegan) return;
+  actions_.emplace(world_.now(), note.action);
+  if (kills_node(note.action)) troubles_.insert(world_.now());
 }
 
 const incident::Action* AccountAudit::killer_of(const Stay& stay) const {
-  const auto [first, last] = kills_.equal_range(stay.to);
+  const auto [first, last] = actions_.equal_range(stay.to);
   const auto kill = std::find_if(first, last, [&stay](const auto& entry) {
     const incident::Action& action = entry.second;
     return action.line.starts_with(kGuestCrash) ||
-           (!action.line.starts_with(kServiceCrash) &&
-            std::ranges::count(action.nodes, stay.node) != 0);
+           (kills_node(action) && std::ranges::count(action.nodes, stay.node) != 0);
   });
   return stay.was_executing && kill != last ? &kill->second : nullptr;
 }
@@ -165,12 +163,16 @@ void AccountAudit::check_cause(const incident::Cause& cause, const Interruption&
   for (const Stay& stay : stays) {
     const bool is_its_end = stay.to != kNever && std::abs(stay.to - start) <= tolerance_ &&
                             newest_state(world_).names().node(stay.node) == one.from;
-    const incident::Action* killer = is_its_end ? killer_of(stay) : nullptr;
+    const bool was_over =
+        one.end_ns != 0 && progress_.simulated(one.end_ns) < stay.to + kMillisecond;
+    const bool was_replaced = &stay != &stays.back() && std::next(&stay)->from <= start;
+    const incident::Action* killer =
+        is_its_end && !was_over && !was_replaced ? killer_of(stay) : nullptr;
     if (killer == nullptr ||
         killer->line.starts_with(kGuestCrash) != (one.cause == pb::Outage::GUEST_FAILURE))
       continue;
     // Several faults may have struck the node at once.
-    const auto [first, last] = kills_.equal_range(stay.to);
+    const auto [first, last] = actions_.equal_range(stay.to);
     const bool is_named = std::any_of(first, last, [&](const auto& entry) {
       const incident::Action& kill = entry.second;
       if (&kill != killer && std::ranges::count(kill.nodes, stay.node) == 0) return false;

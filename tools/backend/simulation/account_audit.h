@@ -61,7 +61,7 @@ class AccountAudit {
   const Duration tolerance_;
   const Mistakes mistakes_;
   std::map<std::string, Stays> stays_;
-  std::multimap<Time, incident::Action> kills_;
+  std::multimap<Time, incident::Action> actions_;
   std::set<Time> troubles_;  // At these times, a node was killed or was seen without quorum.
   Time noted_at_ = 0;
   std::uint64_t next_event_ = 0;

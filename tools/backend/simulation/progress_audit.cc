@@ -150,7 +150,8 @@ void ProgressAudit::follow_intent(const ClusterState& state, const pb::EventReco
       is_change && !event.context().request_id().empty() &&
       event_field(event, "to").named().value() == static_cast<int>(VmState::kTurningOn);
   if (!is_stopped && (is_at_rest || obeys || is_started))
-    writer.stops.push_back({std::min(time, writer.obeyed_at)});
+    writer.stops.push_back({std::min(is_started ? writer.changed_at : time, writer.obeyed_at)});
+  if (is_change) writer.changed_at = time;
 }
 
 bool ProgressAudit::can_report(NodeId node, NodeId leader) const {
@@ -270,9 +271,10 @@ void ProgressAudit::check_problems(NodeId leader, const pb::Vm& vm, Writer& writ
                          Duration{state.cluster_dword("ClusSvcRegroupPruningTimeout")} * kSecond;
   const Time now = world_.now();
   // A guest that has only just resumed has not had its turn to write.
-  const Time resumed = vm.outages().empty() || vm.outages().rbegin()->end_ns() == 0
-                           ? 0
-                           : simulated(vm.outages().rbegin()->end_ns());
+  Time resumed = 0;
+  for (const pb::Outage& outage : vm.outages()) {
+    if (outage.end_ns() != 0) resumed = simulated(outage.end_ns());
+  }
   if (now < writer.next_diagnosis || now < resumed + quantum_ + kSecond ||
       now - grace < std::max({since, writer.stops.back().to, leads_since_})) {
     return;

@@ -69,6 +69,7 @@ class ProgressAudit {
     Duration boot_time = 0;             // It includes the time of a shutdown.
     std::set<std::uint64_t> boots;      // Each of these may have taken that time.
     Time obeyed_at = kNever;
+    Time changed_at = 0;       // The state of the VM last changed at this time.
     Time calm_since = kNever;  // Its node has been able to report since this time.
     Time compared_at = 0;
     Time next_diagnosis = 0;
