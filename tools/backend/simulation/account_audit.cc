@@ -36,7 +36,7 @@ AccountAudit::AccountAudit(World& world, const ProgressAudit& progress, Duration
       mistakes_(mistakes) {}
 
 void AccountAudit::guest_began(const std::string& guest, NodeId node, bool has_booted) {
-  stays_[guest].push_back({node, world_.now(), kNever, has_booted});
+  stays_[guest].push_back({node, world_.names().node(node), world_.now(), kNever, has_booted});
 }
 
 void AccountAudit::guest_ended(const std::string& guest, NodeId node, bool was_executing) {
@@ -139,7 +139,7 @@ void AccountAudit::check_nodes(const Interruption& one, const Stays& stays) {
   const auto& names = newest_state(world_).names();
   const auto was_on = [&](const std::string& name, Time from, Time to) {
     return std::ranges::any_of(stays, [&](const Stay& stay) {
-      return names.node(stay.node) == name && stay.from <= to + tolerance_ &&
+      return (stay.name == name || names.node(stay.node) == name) && stay.from <= to + tolerance_ &&
              stay.to >= from - tolerance_;
     });
   };
@@ -203,8 +203,9 @@ void AccountAudit::check_quorum_loss(const Interruption& one) {
 
 void AccountAudit::check_all_clear(const ClusterState& state) {
   std::string wrong;
+  // A test that stops nodes without keeping a journal leaves the account no evidence of that.
   for (const auto& [id, node] : state.nodes()) {
-    if (world_.has(id) && (!world_.is_running(id) || world_.is_stopped(id)))
+    if (!actions_.empty() && world_.has(id) && (!world_.is_running(id) || world_.is_stopped(id)))
       wrong = node->name() + " is not running";
   }
   std::map<std::string, std::vector<const pb::Task*>> tasks;

@@ -39,6 +39,7 @@ class AccountAudit {
   // The time for which one node held the guest.
   struct Stay {
     NodeId node = kNoNode;
+    std::string name;  // A later node may take over the number under another name.
     Time from = 0;
     Time to = kNever;
     bool has_booted = false;

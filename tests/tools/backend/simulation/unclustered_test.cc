@@ -104,6 +104,11 @@ class Unclustered : public Story {
       host = random.below(4) == 0 ? target : source;
       const std::uint64_t fault = random.below(6);
       const World::Evidence evidence = random.below(2) == 0 ? kNone : kReported;
+      // The account learns of an undetected fault only from the journal.
+      using enum incident::Action::Kind;
+      constexpr incident::Action::Kind kNoted[] = {kStopService, kExit, kExit,
+                                                   kFault,       kKill, kFreeze};
+      if (fault != 3) world().note(incident::action_note(kNoted[fault], host));
       if (fault == 0) world().stop_service(host);
       if (fault == 1 || fault == 2) world().crash_service(host, evidence);
       if (fault == 3) cut_host(true);
