@@ -58,6 +58,14 @@ void explain_conflict(const ClusterState& state, const pb::Vm& group, const Name
            " with a group of the same anti-affinity class");
 }
 
+std::optional<std::int64_t> last_preemption_of(const pb::Vm& vm) {
+  std::optional<std::int64_t> start;
+  for (const pb::Outage& outage : vm.outages()) {
+    if (outage.cause() == pb::Outage::PREEMPTION) start = outage.start_ns();
+  }
+  return start;
+}
+
 }  // namespace
 
 bool is_in_service(const ClusterState& state, const pb::Vm& group) {
@@ -112,13 +120,15 @@ std::vector<GroupOutcome> outcomes_of(const DryRun& before, const DryRun& after,
       explain_outcome(state, explainer, names, affected);
     } else {
       const bool has_stopped = trace.runs_since > before.now();
+      // A VM that is saved for another one and then restored keeps its boot.
+      const bool has_made_room = last_preemption_of(is) != last_preemption_of(was);
+      const bool has_run_on = was.boot_id() == is.boot_id() && !has_made_room;
       // A VM that only pauses while its volume changes coordinator neither moves nor restarts.
-      if (affected.from == affected.to && (!has_stopped || was.boot_id() == is.boot_id())) continue;
+      if (affected.from == affected.to && (!has_stopped || has_run_on)) continue;
       const bool has_failed_address =
           is.only_group() && !one.interfaces.empty() && was.owner() != drained;
-      const bool is_planned =
-          one.kind == CaseKind::kDrain ||
-          (was.boot_id() == is.boot_id() && owner_lives(state, was) && !has_failed_address);
+      const bool is_planned = one.kind == CaseKind::kDrain ||
+                              (has_run_on && owner_lives(state, was) && !has_failed_address);
       affected.kind = is_planned ? GroupOutcome::Kind::kMoves : GroupOutcome::Kind::kRestarts;
       affected.after = is_planned ? trace.touched_at - before.now()
                                   : std::max<Duration>(0, trace.runs_since - lost_at);

@@ -1,7 +1,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include "tests/file_content.h"
 #include "tests/tools/analysis/whatif/read_cluster.h"
@@ -51,6 +51,19 @@ TEST(Whatif, AVmOfAHigherPriorityTakesTheRoomOfAnother) {
       "Priority: 1000}, usual: {owner: C, memory: 6GiB}}");
   EXPECT_EQ(when("A is lost", text),
             (std::vector<std::string>{"big restarts B 10 s ", "low down - - Priority"}));
+}
+
+TEST(Whatif, ListsAVmThatIsSavedForAnotherAndRestoredOnItsNode) {
+  const std::string text =
+      "failsim-cluster: 1\nprofile: 2025\nnodes: {A: {memory: 64GiB}, B: {memory: 32GiB}, C: "
+      "{memory: 32GiB},\n"
+      "  D: {memory: 64GiB}}\n"
+      "vms: {a1: {owner: A, memory: 4GiB}, a2: {owner: A, memory: 32GiB, Priority: 1000},\n"
+      "  a3: {owner: A, memory: 24GiB, Priority: 3000}, b: {owner: B, memory: 18GiB},\n"
+      "  c: {owner: C, memory: 28GiB, Priority: 3000}, d1: {owner: D, memory: 24GiB, Priority: "
+      "0},\n"
+      "  d2: {owner: D, memory: 24GiB, Priority: 0}, d3: {owner: D, memory: 12GiB}}";
+  EXPECT_THAT(when("A is lost", text), testing::Contains(testing::StartsWith("d1 restarts D ")));
 }
 
 TEST(Whatif, TheTimeHasDetectionIsolationAndResources) {
