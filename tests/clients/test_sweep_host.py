@@ -50,6 +50,20 @@ print(winrm.Session(url, auth=account).run_ps("try { Send-Alert } catch { }; Get
     assert (done.returncode, result["missing_commands"], result["output"].strip()) == (3, ["cmdlet Send-Alert"], "mocked")
 
 
+@pytest.mark.parametrize("wait, seconds", [("[Threading.Thread]::Sleep(300)", 0.3), ("Start-Sleep 70", 70)])
+def test_powershell_behind_winrm_shares_the_virtual_time_of_its_client(tmp_path, powershell, wait, seconds):
+    (tmp_path / "pwsh").symlink_to(powershell)
+    client = """import os, sys, time, winrm
+url, *account = (os.environ[f"FAILSIM_WINRM_{name}"] for name in ("URL", "USER", "PASSWORD"))
+began = time.time()
+ended = winrm.Session(url, auth=account).run_ps(sys.argv[1] + "; [DateTimeOffset]::Now.ToUnixTimeMilliseconds()").std_out
+print(int(ended) / 1000 - began, time.time() - began)"""
+    done = run("failsim", "run", "-o", "json", "--winrm", "--", sys.executable, "-c", client, wait,
+               cwd=tmp_path, env=dict(os.environ, PATH=f"{tmp_path}:{os.environ['PATH']}"))
+    remote, local = map(float, json.loads(done.stdout)["output"].split())
+    assert seconds - 0.001 < remote <= local < seconds + 5  # PowerShell prints whole milliseconds.
+
+
 def test_a_sweep_hides_only_the_cmdlets_that_failsim_replaces(tmp_path, powershell):
     (tmp_path / "compare.ps1").write_text("""$name = 'Microsoft.PowerShell.Management'
         $all = Import-PowerShellDataFile "$PSHOME/Modules/$name/$name.psd1"

@@ -8,6 +8,7 @@ target_link_libraries(control_endpoint PUBLIC cluster_client PRIVATE dashboard l
 add_library(launcher STATIC
   birth.cc
   children.cc
+  clock_library.cc
   computer_records.cc
   directory_cleanup.cc
   directory_lock.cc

@@ -31,7 +31,6 @@ add_library(sweep STATIC
   judge/topic.cc
   judge/user_checks.cc
   program/answers.cc
-  program/clock_library.cc
   program/command_program.cc
   program/host_protection.cc
   program/missing_commands.cc

@@ -1,6 +1,7 @@
 #include "tools/backend/client/lockstep_client.h"
 
 #include <cerrno>
+#include <thread>
 
 #include <fcntl.h>
 #include <poll.h>
@@ -71,6 +72,27 @@ bool LockstepConnection::receive(int stop) const {
 void LockstepConnection::wait(const lockstep::Message& message) const {
   send(message);
   if (!receive()) fail_without_clock();
+}
+
+bool wait_in_cluster_time(const ClusterDirectory& directory, std::condition_variable& changed,
+                          std::unique_lock<std::mutex>& lock, std::chrono::nanoseconds limit,
+                          const std::function<bool()>& holds) {
+  if (holds()) return true;
+  const auto page = lockstep_page(directory);
+  if (page == nullptr) return changed.wait_for(lock, limit, holds);
+  const LockstepConnection clock(directory);
+  clock.send({.value = page->steady_ns + limit.count()});
+  bool is_over = false;
+  const std::jthread timer([&, mutex = lock.mutex()] {
+    clock.receive();
+    const std::lock_guard own(*mutex);
+    is_over = true;
+    changed.notify_all();
+  });
+  changed.wait(lock, [&] { return is_over || holds(); });
+  ::shutdown(clock.descriptor(), SHUT_RDWR);
+  changed.wait(lock, [&] { return is_over; });
+  return holds();
 }
 
 }  // namespace failsim::cli

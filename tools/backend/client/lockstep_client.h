@@ -2,7 +2,11 @@
 // time uses ClusterClock instead, which works on every cluster.
 #pragma once
 
+#include <chrono>
+#include <condition_variable>
+#include <functional>
 #include <memory>
+#include <mutex>
 
 #include "storage/posix_file.h"
 #include "tools/backend/client/directory.h"
@@ -38,5 +42,10 @@ class LockstepConnection {
  private:
   FileDescriptor socket_;
 };
+
+// Does what `changed.wait_for()` does. If the cluster is in lockstep, the limit is in its time.
+bool wait_in_cluster_time(const ClusterDirectory& directory, std::condition_variable& changed,
+                          std::unique_lock<std::mutex>& lock, std::chrono::nanoseconds limit,
+                          const std::function<bool()>& holds);
 
 }  // namespace failsim::cli

@@ -17,6 +17,8 @@
 namespace failsim::lockstep {
 
 inline constexpr char kFolder[] = "clock";
+// This environment variable names that folder for the preloaded library.
+inline constexpr char kFolderVariable[] = "FAILSIM_CLOCK";
 inline constexpr char kPageFile[] = "page";
 inline constexpr char kSocketFile[] = "socket";
 

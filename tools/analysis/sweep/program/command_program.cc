@@ -5,13 +5,13 @@
 
 #include <fcntl.h>
 
-#include "tools/analysis/sweep/program/clock_library.h"
 #include "tools/analysis/sweep/program/preload/variables.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/prompt_pipe.h"
 #include "tools/analysis/sweep/program/supervision.h"
 #include "tools/analysis/sweep/run_clock.h"
 #include "tools/backend/client/lockstep_client.h"
+#include "tools/backend/clock_library.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {

@@ -4,9 +4,7 @@
 
 #include <sys/wait.h>
 
-#include "tools/analysis/sweep/program/clock_library.h"
 #include "tools/backend/birth.h"
-#include "tools/backend/client/lockstep_client.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
 
@@ -14,16 +12,6 @@ namespace failsim::cli::sweep {
 namespace {
 
 json::object worker_settings(const Options& options, const fs::path& folder, bool has_cluster) {
-  json::object mounts;
-  json::object variables;
-  if (has_cluster && options.is_virtual) {
-    constexpr const char* kClockInside = "/clock";
-    constexpr const char* kLibraryInside = "/clock.so";
-    mounts[kClockInside] = lockstep_folder(ClusterDirectory(folder)).string();
-    mounts[kLibraryInside] = clock_library().string();
-    for (const auto& [name, value] : clock_variables(kClockInside)) variables[name] = value;
-    variables["LD_PRELOAD"] = kLibraryInside;
-  }
   const ScriptOptions& script = *options.script;
   return {{"directory", folder.string()},
           {"file", fs::canonical(script.file).string()},
@@ -31,8 +19,6 @@ json::object worker_settings(const Options& options, const fs::path& folder, boo
           {"run_on", script.run_on},
           {"memory", script.sandbox_memory},
           {"reports", fs::weakly_canonical(fs::absolute(options.runs)).string()},
-          {"mounts", mounts},
-          {"variables", variables},
           {"tries_powershell", !has_cluster}};
 }
 

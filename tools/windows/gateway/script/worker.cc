@@ -66,10 +66,6 @@ class ScriptServer {
     // it begins only when no new code has run for 2 s.
     sandbox_.set_variable("DOTNET_TC_CallCountingDelayMs", "0x7D0");
     sandbox_.set_variable("DOTNET_TC_DelaySingleProcMultiplier", "1");
-    for (const auto& mount : settings_.at("mounts").as_object())
-      sandbox_.add_mount(cli::plain(mount.value()), mount.key());
-    for (const auto& variable : settings_.at("variables").as_object())
-      sandbox_.set_variable(variable.key(), cli::plain(variable.value()));
   }
 
   void check() const {

@@ -114,7 +114,7 @@ Host::Host(const Sandbox& sandbox, cli::ClusterDirectory directory, Account acco
     if (!message->contains("may_warm_up")) return;
     send({{"has_time", has_time()}});
   }
-  const std::string said = start.take({}, 1000).err;
+  const std::string said = start.take(1000).err;
   cli::fail(Code::kOperationAborted, "PowerShell did not start: " + as_one_line(trimmed(said)), "");
 }
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "cluster/base/units.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/base/errors.h"
 #include "tools/windows/gateway/text.h"
 
@@ -52,14 +53,19 @@ bool Job::feed(std::string_view bytes, bool is_end) {
   return (has_input_ended_ || !is_script) && !std::exchange(can_start_, true);
 }
 
-Job::Output Job::take(std::chrono::nanoseconds wait, std::size_t most_bytes) {
+void Job::wait_for_output(const cli::ClusterDirectory& directory, std::chrono::nanoseconds limit,
+                          std::size_t most_bytes) {
   std::unique_lock lock(mutex_);
   const auto has = [&](std::size_t bytes) {
     return unread_.exit || unread_.out.size() + unread_.err.size() >= bytes;
   };
-  if (changed_.wait_for(lock, wait, [&] { return has(1); })) {
-    changed_.wait_for(lock, kWaitForEnd, [&] { return has(most_bytes); });
-  }
+  if (!cli::wait_in_cluster_time(directory, changed_, lock, limit, [&] { return has(1); })) return;
+  cli::wait_in_cluster_time(directory, changed_, lock, kWaitForEnd,
+                            [&] { return has(most_bytes); });
+}
+
+Job::Output Job::take(std::size_t most_bytes) {
+  const std::lock_guard lock(mutex_);
   Output output;
   output.out = take_front(unread_.out, most_bytes);
   output.err = take_front(unread_.err, most_bytes - output.out.size());

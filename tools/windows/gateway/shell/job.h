@@ -40,8 +40,10 @@ class Job {
   // Adds input. Returns true once, when the command can start: at once, unless the input is its
   // script. If the input exceeds kLongestInputBytes, the command fails and this throws.
   bool feed(std::string_view bytes, bool is_end);
-  // Returns the pending output, waiting up to `wait` if there is none.
-  Output take(std::chrono::nanoseconds wait, std::size_t most_bytes);
+  // Returns when there is output, or after `limit` in the time of the cluster.
+  void wait_for_output(const cli::ClusterDirectory& directory, std::chrono::nanoseconds limit,
+                       std::size_t most_bytes);
+  Output take(std::size_t most_bytes);
   bool is_collected() const;
   void cancel();
 

@@ -20,6 +20,8 @@
 #include "node/base/system_calls.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
 #include "tools/backend/birth.h"
+#include "tools/backend/client/lockstep_client.h"
+#include "tools/backend/clock_library.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
@@ -55,6 +57,17 @@ Words system_mounts() {
   for (const char* path : {"/tmp", "/dev/shm"}) {
     append(words, {"--size", std::to_string(kDiskBytes), "--tmpfs", path});
   }
+  return words;
+}
+
+// A wait of PowerShell in real time would let the cluster skip to the timeout of the waiting
+// client.
+Words virtual_time_words(const cli::ClusterDirectory& directory) {
+  Words words = {"--ro-bind", cli::lockstep_folder(directory), "/clock"};
+  append(words, {"--ro-bind", cli::clock_library(), "/clock.so"});
+  append(words, {"--setenv", "LD_PRELOAD", std::string("/clock.so:") + kPreloaded});
+  for (const auto& [name, value] : cli::clock_variables("/clock"))
+    append(words, {"--setenv", name, value});
   return words;
 }
 
@@ -190,17 +203,13 @@ std::optional<std::string> SandboxProcess::excess() {
 }
 
 int SandboxProcess::exit_status(std::chrono::milliseconds limit) {
-  const auto deadline = std::chrono::steady_clock::now() + limit;
-  int status = 0;
+  if (pid_ == 0) return kExitFailed;
   // It may have closed the channel and live on.
-  while (pid_ != 0 && std::chrono::steady_clock::now() < deadline) {
-    if (::waitpid(pid_, &status, WNOHANG) == pid_) {
-      pid_ = 0;
-      return WIFEXITED(status) ? WEXITSTATUS(status) : kExitFailed;
-    }
-    ::usleep(10'000);
-  }
-  return kExitFailed;
+  const std::optional<cli::ProcessMark> process = cli::mark_of(pid_);
+  if (process && !cli::wait_until_gone(*process, limit)) return kExitFailed;
+  int status = 0;
+  ::waitpid(std::exchange(pid_, 0), &status, 0);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : kExitFailed;
 }
 
 Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
@@ -236,15 +245,12 @@ Result<Sandbox> Sandbox::prepare(const cli::ClusterDirectory& directory,
                             environment_words(memory_limit), sweep_words()}) {
     append(words, more);
   }
+  if (cli::lockstep_page(directory) != nullptr) append(words, virtual_time_words(directory));
   return sandbox;
 }
 
-void Sandbox::add_mount(const fs::path& outside, const std::string& inside) {
-  append(command_, {"--ro-bind", outside, inside});
-}
-
 void Sandbox::set_variable(const std::string& name, const std::string& value) {
-  append(command_, {"--setenv", name, name == "LD_PRELOAD" ? value + ":" + kPreloaded : value});
+  append(command_, {"--setenv", name, value});
 }
 
 std::optional<Error> Sandbox::try_start(const Account& account) const {

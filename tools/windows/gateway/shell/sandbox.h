@@ -55,9 +55,7 @@ class Sandbox {
   static Result<Sandbox> prepare(const cli::ClusterDirectory& directory,
                                  const std::vector<Account>& accounts, std::uint64_t memory_limit);
 
-  // These apply to the processes that start afterwards. The mount is read-only, and a value of
-  // LD_PRELOAD is added to the sandbox's own.
-  void add_mount(const cli::fs::path& outside, const std::string& inside);
+  // This applies to the processes that start afterwards.
   void set_variable(const std::string& name, const std::string& value);
   cli::fs::path disk_of(const Account& account) const { return folder_ / account.user / "disk"; }
 

@@ -63,7 +63,8 @@ void serve_ssh(const cli::ClusterDirectory& directory, Role role, std::uint64_t 
   const std::shared_ptr<Job> job = hosts->begin(line, {computer});
   std::thread([job] { feed_input(*hosts, job); }).detach();
   while (std::cout && std::cerr) {
-    const Job::Output output = job->take(std::chrono::minutes(1), kLongestInputBytes);
+    job->wait_for_output(directory, std::chrono::minutes(1), kLongestInputBytes);
+    const Job::Output output = job->take(kLongestInputBytes);
     std::cout << output.out << std::flush;
     std::cerr << output.err;
     if (output.exit) std::_Exit(static_cast<int>(*output.exit));

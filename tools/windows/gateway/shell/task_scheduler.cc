@@ -156,7 +156,7 @@ class TaskScheduler {
     log_task_failure(
         [&] { has_returned = Host(sandbox_, directory_, account, [] { return false; }).run(job); });
     if (task.computer.is_gone()) return;  // The next boot records that.
-    const std::int64_t exit = job.take({}, kLongestInputBytes).exit.value_or(kTaskTerminated);
+    const std::int64_t exit = job.take(kLongestInputBytes).exit.value_or(kTaskTerminated);
     if (has_returned && exit == 0) return;  // The cmdlet has recorded the result.
     Access access(directory_, account);
     end_task_runs(access, task.computer, task.name, exit);

@@ -41,8 +41,10 @@ class CommandShell final : public Shell {
 
   std::string receive(const Request& request) override {
     const Element& desired = request.content()["DesiredStream"];
-    const Job::Output output =
-        command_of(desired)->take(receive_time(request), room_for_streams(request) / 4 * 3);
+    const std::shared_ptr<Job> command = command_of(desired);
+    const std::size_t most_bytes = room_for_streams(request) / 4 * 3;
+    command->wait_for_output(hosts_.directory(), receive_time(request), most_bytes);
+    const Job::Output output = command->take(most_bytes);
     if (output.out.empty() && output.err.empty() && !output.exit) throw nothing_received();
     const std::string id = desired.attribute("CommandId");
     std::string xml;

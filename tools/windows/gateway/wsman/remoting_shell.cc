@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 
 #include "cluster/base/units.h"
+#include "tools/backend/client/lockstep_client.h"
 #include "tools/windows/gateway/shell/host.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/psrp.h"
@@ -24,8 +25,8 @@ constexpr std::size_t kMostUnreceivedBytes = 64 * kMebibyte;
 // One thread runs the process and serves its requests to the cluster. Another reads its output.
 class RemotingShell final : public Shell, public std::enable_shared_from_this<RemotingShell> {
  public:
-  RemotingShell(const Computer& computer, StreamEncoding encoding)
-      : encoding_(encoding), session_({}, {computer}) {
+  RemotingShell(cli::ClusterDirectory directory, const Computer& computer, StreamEncoding encoding)
+      : directory_(std::move(directory)), encoding_(encoding), session_({}, {computer}) {
     outputs_[std::string(kSessionId)];
   }
 
@@ -64,7 +65,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     const Element& desired = request.content()["DesiredStream"];
     const std::string id = id_in(desired);
     std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, receive_time(request), [&] {
+    cli::wait_in_cluster_time(directory_, changed_, lock, receive_time(request), [&] {
       return end_ || !outputs_.contains(id) || !outputs_.at(id).unreceived.empty();
     });
     const auto found = outputs_.find(id);
@@ -180,8 +181,8 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     lock.unlock();
     write(packet);
     lock.lock();
-    if (!changed_.wait_for(lock, receive_time(request),
-                           [&] { return end_ || count() != before; })) {
+    if (!cli::wait_in_cluster_time(directory_, changed_, lock, receive_time(request),
+                                   [&] { return end_ || count() != before; })) {
       if (unreceived_bytes_ >= kMostUnreceivedBytes) {
         throw Fault{Fault::kQuotaLimit, "This session has " + show_size(kMostUnreceivedBytes) +
                                             " of unread output. Receive it first."};
@@ -226,6 +227,7 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
     changed_.notify_all();
   }
 
+  const cli::ClusterDirectory directory_;
   const StreamEncoding encoding_;
   Job session_;  // It has no command, and serves to cancel the process.
   FileDescriptor socket_;
@@ -247,7 +249,8 @@ std::shared_ptr<Shell> open_remoting_shell(Hosts& hosts, const Request& create,
   if (creation.empty()) throw Fault{Fault::kInvalidParameter, "The shell has no creationXml."};
   if (!hosts.sandbox()) cli::fail(hosts.sandbox().error());
   auto shell = std::make_shared<RemotingShell>(
-      computer.process ? computer : computer_of_gateway(hosts.directory()), StreamEncoding(create));
+      hosts.directory(), computer.process ? computer : computer_of_gateway(hosts.directory()),
+      StreamEncoding(create));
   shell->start(hosts, std::move(creation));
   return shell;
 }

@@ -14,8 +14,6 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "tools/analysis/sweep/program/preload/variables.h"
-
 namespace failsim::preload {
 namespace {
 
@@ -112,7 +110,7 @@ bool is_valid(const timespec* time) {
 
 // If this fails, the process keeps real time, and the backend marks the run as not exact.
 __attribute__((constructor)) void attach() {
-  const char* const path = std::getenv(kClockVariable);
+  const char* const path = std::getenv(lockstep::kFolderVariable);
   if (is_attached() || path == nullptr || is_go_program()) return;
   std::snprintf(clock_folder, sizeof clock_folder, "%s", path);
   const int folder = ::open(clock_folder, O_PATH | O_CLOEXEC);

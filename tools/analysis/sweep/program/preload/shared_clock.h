@@ -2,7 +2,7 @@
 //
 // The library replaces the clocks, timed waits and timers of the C library in the user's program.
 // Its code may run in signal handlers and in allocators, so it never allocates memory. Without the
-// variable kClockVariable, every function behaves like the one that it replaces.
+// variable FAILSIM_CLOCK, every function behaves like the one that it replaces.
 #pragma once
 
 #include <atomic>

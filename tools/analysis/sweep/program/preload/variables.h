@@ -3,8 +3,6 @@
 
 namespace failsim::preload {
 
-// It names the folder of tools/backend/client/lockstep_protocol.h.
-inline constexpr char kClockVariable[] = "FAILSIM_CLOCK";
 // It names a file in which the processes of `date` count their readings of the clock.
 inline constexpr char kReadingsVariable[] = "FAILSIM_CLOCK_READINGS";
 // It contains the inode number of the pipe through which prompts are answered.

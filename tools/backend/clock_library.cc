@@ -1,10 +1,10 @@
-#include "tools/analysis/sweep/program/clock_library.h"
+#include "tools/backend/clock_library.h"
 
-#include "tools/analysis/sweep/program/preload/variables.h"
 #include "tools/backend/birth.h"
+#include "tools/backend/client/lockstep_protocol.h"
 #include "tools/base/errors.h"
 
-namespace failsim::cli::sweep {
+namespace failsim::cli {
 
 fs::path clock_library() {
   fs::path library = node_executable().replace_filename("failsim-clock.so");
@@ -15,10 +15,10 @@ fs::path clock_library() {
   return library;
 }
 
-Environment clock_variables(const fs::path& folder) {
+std::map<std::string, std::string> clock_variables(const fs::path& folder) {
   // The thread pool of .NET would otherwise wait in real time before it adds a thread, and would
   // spin before it blocks. Diagnostics add threads to watch, and telemetry waits for a real server.
-  return {{preload::kClockVariable, folder.string()},
+  return {{lockstep::kFolderVariable, folder.string()},
           {"POWERSHELL_TELEMETRY_OPTOUT", "1"},
           {"DOTNET_EnableDiagnostics", "0"},
           {"DOTNET_ThreadPool_ForceMinWorkerThreads", "64"},
@@ -27,4 +27,4 @@ Environment clock_variables(const fs::path& folder) {
           {"DOTNET_ThreadPool_UnfairSemaphoreWakeCooldown", "0"}};
 }
 
-}  // namespace failsim::cli::sweep
+}  // namespace failsim::cli
