@@ -34,6 +34,6 @@ endif()
 
 # The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what
 # the benchmarks measure with.
-set(FAILSIM_HOT_LIBRARIES cluster model storage asio guard hypervisor volume_lib http_routes node_lib invariants
+set(FAILSIM_HOT_LIBRARIES cluster model storage asio guard hypervisor volume_lib http_routes node_lib guest invariants
   history sim yaml_files cluster_file scenario whatif bench_lib benchmarks)
 failsim_configure_compilation()

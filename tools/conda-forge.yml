@@ -31,6 +31,7 @@ dependencies:
   - yaml-cpp=0.8.0
   - expat=2.8.5
   - libiconv=1.18
+  - libfuse3=3.18.2
   - krb5=1.22.2
   - bubblewrap=0.11.1
 

@@ -39,12 +39,20 @@ struct NodeView {
   bool has_asked_all_owners = false;  // A VM without a report is then not responding.
 };
 
+// What the keeper of a guest program has found.
+struct ProgramProblem {
+  std::string vm_id;
+  ReasonId reason;
+  std::string cause;
+};
+
 // The facts that are not in the replicated state. Without them, only the state is diagnosed.
 struct Observed {
   std::int64_t clock_ns = 0;  // With 0, the Unix time of the last log entry stands in for it.
   const NodeView* view = nullptr;
   // An entry without a report means that the VM's owner was asked and has not answered.
   const std::map<std::string, std::optional<pb::PeerMessage::LiveReply>>* live = nullptr;
+  std::vector<ProgramProblem> programs = {};
 };
 
 // The problems are sorted by severity, and then in the order of the table of reasons.

@@ -63,6 +63,7 @@ class Examination {
   bool check_storage(const pb::Vm& vm);
   void check_memory(const pb::Vm& vm);
   void check_guest(const pb::Vm& vm);
+  void check_program(const pb::Vm& vm);
   void check_migration(const pb::Vm& vm);
   void check_resources(const pb::Vm& group, bool has_host);
   const pb::PeerMessage::LiveReply* report_on(const pb::Vm& vm) const;

@@ -76,6 +76,8 @@ enum class ReasonId : std::uint8_t {
   kVmFrozen,
   kVmHung,
   kVmApplicationFailed,
+  kVmProgramGone,
+  kVmProgramSpared,
   kVmMemoryCorrupt,
   kVmDisconnected,
   kVmNeedsProvider,

@@ -83,6 +83,7 @@ void Examination::check_group(const pb::Vm& group) {
     return;
   }
   check_memory(group);
+  check_program(group);
   const bool has_storage = check_storage(group);
   if (!has_host) return explain_stopped_vm(group);
   if (has_storage) check_guest(group);
@@ -237,6 +238,16 @@ void Examination::check_memory(const pb::Vm& vm) {
       "A page failed verification after live migration " +
           std::to_string(vm.corrupt_memory().job()) + ".",
       vm.corrupt_memory().since_ns());
+}
+
+// A VM that does not run needs no program, and a failed application already says that it is gone.
+void Examination::check_program(const pb::Vm& vm) {
+  const bool needs_program = state_of(vm) == VmState::kRunning && !vm.has_failed_application();
+  for (const ProgramProblem& problem : observed_.programs) {
+    if (problem.vm_id == vm.vm_id() &&
+        (needs_program || problem.reason == ReasonId::kVmProgramSpared))
+      add(problem.reason, vm, problem.cause);
+  }
 }
 
 void Examination::check_guest(const pb::Vm& vm) {

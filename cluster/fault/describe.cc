@@ -274,7 +274,7 @@ std::string markdown() {
   std::string text = std::string(kHead) + packets_table() + std::string(kPacketsText);
   text +=
       "## Kinds of faults\n\n"
-      "The simulation performs every kind.\n\n"
+      "The simulation performs every kind except `crash-at-sync`, which needs a guest program.\n\n"
       "| fault | on real processes |\n"
       "|---|---|\n";
   for (const Kind& kind : kinds()) {

@@ -22,6 +22,11 @@ constexpr bool waits_for_operation(Effect effect) {
   return effect == Effect::kFailStep || effect == Effect::kForgetPage;
 }
 
+// Returns true if only the keeper of a guest program performs the fault. A simulation has none.
+constexpr bool needs_program(Effect effect) {
+  return effect == Effect::kCrashAtSync;
+}
+
 // Returns true if the fault acts on how a computer or its Cluster service starts and stops.
 constexpr bool acts_on_power(Effect effect) {
   return effect >= Effect::kBootSlowly && effect <= Effect::kBlockService;

@@ -102,6 +102,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Guests", "a guest that dirties memory faster than the network can copy it",
               "guest-dirty web rate=10GiB/s", ""},
     Elsewhere{"Guests", "crash, stop error", "guest-crash web", ""},
+    Elsewhere{"Guests", "loss of unsynced writes at a chosen sync", "crash-at-sync web sync=3", ""},
     Elsewhere{"Guests", "page lost in transit", "forget-page node-1", ""},
     Elsewhere{"Guests", "insufficient memory on the target node",
               "guest-fail node-2 step=prepare\nmemory-pressure node-2 bytes=4GiB", ""},

@@ -133,6 +133,8 @@ constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", 
 constexpr std::array kRefusal = {Parameter{"step", Unit::kChoice, 0, 3, std::nullopt, kSteps,
                                            "the guest operation that fails once"}};
 constexpr std::array kDirty = {required("rate", Unit::kRate, 0, kTi, "the new dirty rate")};
+constexpr std::array kSync = {optional("sync", Unit::kCount, 1, 1'000'000'000, 1,
+                                       "which sync it is, counted from the injection")};
 constexpr std::array kPressure = {
     required("bytes", Unit::kSize, kMi, kTi, "the amount of memory to take from the node")};
 constexpr std::array kTerms = {Parameter{
@@ -334,6 +336,10 @@ constexpr std::array kKinds = {
     Kind{"guest-crash", "guest", Place::kGuest, Effect::kCrashGuest, kNone, kByNode,
          Costs::kNothing, kStrikes, kNothingToUndo,
          "Crashes the guest, as a stop error (blue screen) does."},
+    Kind{"crash-at-sync", "guest", Place::kGuest, Effect::kCrashAtSync, kSync, kByNode,
+         Costs::kNothing, kLasts, "No later sync crashes the guest.",
+         "Crashes the guest once, just before a sync of its program takes effect. The program may "
+         "start after the injection."},
     Kind{"guest-dirty", "guest", Place::kGuest, Effect::kDirtyRate, kDirty, kByNode,
          Costs::kNothing, kLasts, "The guest writes at its configured rate again.",
          "Changes the rate at which the guest dirties its memory."},

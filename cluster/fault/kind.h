@@ -92,6 +92,7 @@ enum class Effect {
   // Guests and their hosts.
   kFailStep,
   kCrashGuest,
+  kCrashAtSync,
   kDirtyRate,
   kForgetPage,
   kTakeMemory,
@@ -123,7 +124,7 @@ struct Kind {
   Effect effect;
   // With one that is called "every" the fault begins and ends again and again.
   std::span<const Parameter> parameters;
-  Support in_processes;  // The simulation performs every kind.
+  Support in_processes;  // The simulation performs every kind that needs no guest program.
   Costs costs;
   // The fault lasts for its lease and is undone then; otherwise it happens at once, and the lease
   // says only when `undo` follows (a killed process is started again).

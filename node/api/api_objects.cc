@@ -101,9 +101,13 @@ void Api::answer_with_diagnosis(const CallPtr& call,
     const auto common =
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
     observe_cluster(node_, [this, common, write](const diagnosis::NodeView& view, LiveByVm live) {
-      answer_aside(common, [write, view, live = std::move(live),
-                            now = node_.wall_time()](const ClusterState& state) {
-        return write({.state = state, .live = &live, .clock_ns = now, .view = &view});
+      answer_aside(common, [write, view, live = std::move(live), now = node_.wall_time(),
+                            computers = computer_view()](const ClusterState& state) {
+        return write({.state = state,
+                      .live = &live,
+                      .clock_ns = now,
+                      .computers = computers,
+                      .view = &view});
       });
     });
   };

@@ -103,14 +103,14 @@ void Api::get_metrics(const CallPtr& call) {
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
     observe_cluster(node_, [this, common](const diagnosis::NodeView& view, LiveByVm live) {
       answer_aside(common, [view, live = std::move(live), own = metrics_.read(node_),
-                            now = node_.wall_time()](const ClusterState& state) {
+                            now = node_.wall_time(), computers = computer_view()](const ClusterState& state) {
         Exposition out = own;
         if (view.is_current) {
           add_model_metrics({.state = state, .live = &live, .clock_ns = now}, out);
           add_vm_counts(state, out);
         }
         if (!is_witness(view.self))
-          add_problem_metrics(diagnosis::diagnose(state, {now, &view, &live}), out);
+          add_problem_metrics(diagnosis::diagnose(state, {now, &view, &live, problems_of(model::programs_in({.state = state, .computers = computers}))}), out);
         add_windows_metrics(state, view.self, view.is_current, now, out);
         return HttpResponse{200, out.text(), kMetricsContentType};
       });

@@ -4,6 +4,7 @@
 
 #include "node/api/model_json.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::node {
 namespace {
@@ -34,8 +35,13 @@ void observe_cluster(NodeService& node,
 
 boost::json::array problems_json(const NodeService& node, const LiveByVm& live) {
   const diagnosis::NodeView view = own_view(node, follows_leader(node));
-  const model::Snapshot snapshot{
-      .state = node.state(), .live = &live, .clock_ns = node.wall_time(), .view = &view};
+  const auto computers = std::make_shared<model::ComputerView>();
+  computers->load_programs = node.program_reader();
+  const model::Snapshot snapshot{.state = node.state(),
+                                 .live = &live,
+                                 .clock_ns = node.wall_time(),
+                                 .computers = computers,
+                                 .view = &view};
   boost::json::array rows;
   for (const model::Object& problem : model::kProblem.list(snapshot))
     rows.push_back(json_of(problem));

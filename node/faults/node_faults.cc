@@ -135,6 +135,7 @@ void NodeFaults::cancel_migration(const std::string& vm) {
 // The decorators ask by themselves whenever something passes; this is for what has to be done at
 // once.
 void NodeFaults::faults_changed() {
+  config_.tell_keepers(switchboard_.in_force());
   links_->faults_changed();
   heartbeats_->faults_changed();
   if (!held_.empty()) boost::asio::post(io_, [this] { deliver_held(); });

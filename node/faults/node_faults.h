@@ -51,6 +51,7 @@ class NodeFaults {
     std::function<void(pb::Request, std::function<void(pb::Reply)>)> ask;
     std::function<void(Duration, std::function<void()>)> call_after;
     std::function<void(std::uint64_t bytes)> set_memory_pressure;
+    std::function<void(std::vector<FaultInForce>)> tell_keepers = [](const auto&) {};
     std::optional<FaultFiles> files;
   };
 

@@ -369,6 +369,13 @@ bool Switchboard::volume_refuses_writes() const {
   return find(Effect::kFailWrites, fault::Place::kVolume) != nullptr;
 }
 
+bool Switchboard::concerns_volume() const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(rules_, [this](const Rule& rule) {
+    return is_in_force(rule) && std::ranges::any_of(rule.reach.links, fault::is_of_volume);
+  });
+}
+
 bool Switchboard::is_grey() const {
   const std::lock_guard lock(mutex_);
   return find(Effect::kGrey) != nullptr;

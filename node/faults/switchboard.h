@@ -137,6 +137,8 @@ class Switchboard {
   void fail_writes(DiskError error);
 
   bool volume_refuses_writes() const;
+  // Returns true if a fault can delay or fail a request to the volume.
+  bool concerns_volume() const;
 
   Duration timer_lateness() const;
   Duration stop_delay() const;

@@ -18,4 +18,4 @@ add_library(incident STATIC
   text.cc
   unrecorded.cc
   vm_steps.cc)
-target_link_libraries(incident PUBLIC cluster Boost::json PRIVATE guard)
+target_link_libraries(incident PUBLIC cluster program_status Boost::json PRIVATE guard)

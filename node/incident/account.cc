@@ -103,9 +103,10 @@ Account account_of(const Evidence& evidence, std::int64_t since_ns, std::int64_t
   account.condition = evidence.condition;
   account.now_ns = present_of(evidence);
   account.since_ns = since_ns;
-  account.problems = diagnosis::diagnose(
-      evidence.state,
-      {.clock_ns = evidence.now_ns, .view = evidence.view ? &*evidence.view : nullptr});
+  account.problems =
+      diagnosis::diagnose(evidence.state, {.clock_ns = evidence.now_ns,
+                                           .view = evidence.view ? &*evidence.view : nullptr,
+                                           .programs = problems_of(evidence.programs)});
   std::map<std::string, std::string> worst_causes;
   for (const diagnosis::Problem& problem : account.problems)
     worst_causes.emplace(problem.group, problem.cause);

@@ -68,13 +68,44 @@ Action decoded_action(const json::value& object) {
   return action;
 }
 
+json::value encoded_loss(const std::optional<DiskLoss>& loss) {
+  if (!loss) return nullptr;
+  json::array files;
+  for (const LostFile& file : loss->files)
+    files.push_back(
+        {{"path", file.path}, {"bytes", file.bytes}, {"name_change", file.name_change}});
+  return {{"files", std::move(files)},
+          {"file_count", loss->file_count},
+          {"bytes", loss->bytes},
+          {"kept", json::value_from(loss->kept)},
+          {"kept_count", loss->kept_count}};
+}
+
+std::optional<DiskLoss> decoded_loss(const json::value* object) {
+  if (object == nullptr || object->is_null()) return std::nullopt;
+  DiskLoss loss;
+  for (const json::value& one : object->at("files").as_array()) {
+    LostFile& file = loss.files.emplace_back();
+    read_field(one, "path", file.path);
+    read_field(one, "bytes", file.bytes);
+    read_field(one, "name_change", file.name_change);
+  }
+  read_field(*object, "file_count", loss.file_count);
+  read_field(*object, "bytes", loss.bytes);
+  read_field(*object, "kept", loss.kept);
+  read_field(*object, "kept_count", loss.kept_count);
+  return loss;
+}
+
 json::object encoded_program(const ProgramStatus& program) {
   json::array runs;
   for (const ProgramRun& run : program.runs) {
     runs.push_back({{"start_ns", run.start_ns},
                     {"end_ns", run.end_ns},
                     {"ending", ProgramRun::kEndingNames.at(static_cast<std::size_t>(run.ending))},
-                    {"exit_code", run.exit_code}});
+                    {"exit_code", run.exit_code},
+                    {"crashed_at_sync", run.crashed_at_sync},
+                    {"loss", encoded_loss(run.loss)}});
   }
   return {{"vm_id", program.vm_id},
           {"vm", program.vm},
@@ -83,7 +114,10 @@ json::object encoded_program(const ProgramStatus& program) {
           {"state", ProgramStatus::kStateNames.at(static_cast<std::size_t>(program.state))},
           {"starts", program.starts},
           {"pauses", program.pauses},
-          {"runs", std::move(runs)}};
+          {"runs", std::move(runs)},
+          {"is_detached", program.is_detached},
+          {"doubt", program.doubt},
+          {"is_abandoned", program.is_abandoned}};
 }
 
 ProgramStatus decoded_program(const json::value& object) {
@@ -100,8 +134,15 @@ ProgramStatus decoded_program(const json::value& object) {
     program.runs.push_back(
         {time_field(run, "start_ns"), time_field(run, "end_ns"),
          enumerator_named<ProgramRun::Ending>(ProgramRun::kEndingNames, run.at("ending")),
-         run.at("exit_code").to_number<int>()});
+         run.at("exit_code").to_number<int>(), 0,
+         decoded_loss(run.as_object().if_contains("loss"))});
+    if (run.as_object().contains("crashed_at_sync"))
+      read_field(run, "crashed_at_sync", program.runs.back().crashed_at_sync);
   }
+  if (!object.as_object().contains("is_detached")) return program;  // It is of format 14.
+  read_field(object, "is_detached", program.is_detached);
+  read_field(object, "doubt", program.doubt);
+  read_field(object, "is_abandoned", program.is_abandoned);
   return program;
 }
 

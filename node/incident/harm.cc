@@ -79,6 +79,8 @@ Nature nature_of(fault::Effect effect) {
       return {Harm::kFailsOperation, "A VM operation on @ was set to fail"};
     case kCrashGuest:
       return {Harm::kCrashesGuest, "The guest of @ crashed"};
+    case kCrashAtSync:
+      return {Harm::kNone, "The guest of @ was set to crash before a sync"};
     case kDirtyRate:
       return {Harm::kDirtiesMemory, "The dirty rate of @ changed"};
     case kForgetPage:

@@ -82,8 +82,8 @@ Inquiry::Inquiry(const Evidence& evidence, std::int64_t program_since)
   for (const Role& role : history_.roles()) {
     if (role.is_vm) add_vm_steps(role);
   }
-  for (const ProgramStatus& program : evidence.programs) add_program_steps(program);
   add_unrecorded_outages();
+  for (const ProgramStatus& program : evidence.programs) add_program_steps(program);
   for (const Suspect& suspect : blame_.suspects()) add_suspect_steps(suspect);
   for (const auto& [id, node] : state_.nodes()) {
     if (Draft* absent = absences_.at(object_of(id), kNever)) add_hindrances(*absent, id, now_);

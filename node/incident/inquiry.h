@@ -181,6 +181,8 @@ class Inquiry {
                      std::int64_t time) const;
 
   // ---- program_steps.cc ----
+  // Returns the incident in which the VM lost its guest at about this time, or null.
+  Draft* interruption_at(const Role& vm, std::int64_t time);
   void add_program_steps(const ProgramStatus& program);
   Draft& failure_of_program(const ProgramStatus& program, const ProgramRun& run, const Role& vm);
   // Returns null unless the VM's program had failed by this time, and had not started again.

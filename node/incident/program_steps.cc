@@ -42,6 +42,23 @@ Draft* Inquiry::program_failure_before(const Role& vm, std::int64_t time) {
   return nullptr;
 }
 
+// A keeper sees its host die before the cluster does, which dates the outage by the last message.
+Draft* Inquiry::interruption_at(const Role& vm, std::int64_t time) {
+  Draft* found = nullptr;
+  std::int64_t distance = kProgramFollowsWithin;
+  for (Draft& draft : drafts_) {
+    for (const Interruption& one : draft.incident.affected) {
+      const std::int64_t apart =
+          std::max({one.start_ns - time, one.end_ns == 0 ? 0 : time - one.end_ns, std::int64_t{0}});
+      if (one.name != vm.name || !one.cause || apart > distance) continue;
+      if (!one.restarted && !one.is_still_down() && !one.is_left_off) continue;
+      found = &draft;
+      distance = apart;
+    }
+  }
+  return found;
+}
+
 void Inquiry::add_program_steps(const ProgramStatus& program) {
   if (program.runs.empty()) return;
   const Role* const vm =
@@ -50,25 +67,25 @@ void Inquiry::add_program_steps(const ProgramStatus& program) {
   const auto add = [&](std::int64_t plain_time, const std::string& predicate, Draft* draft,
                        bool follows_guest) {
     const std::int64_t time = history_.event_time(plain_time);
-    const auto later = outages_[vm].upper_bound(time);
-    if (follows_guest && later != outages_[vm].begin() &&
-        time - kProgramFollowsWithin <= std::prev(later)->second.to) {
-      draft = std::prev(later)->second.draft;
-    }
+    if (follows_guest) draft = interruption_at(*vm, time);
     if (draft == nullptr) {
       draft = &planned(Cause::Kind::kOperator,
                        "The program " + program.name + " ran in " + vm->name + ".", time);
     }
     remark(*draft, time, {"The program # in @ " + predicate + ".", vm->object(), {}, program.name});
+    return draft;
   };
   using enum ProgramRun::Ending;
   for (const ProgramRun& run : program.runs) {
     const bool is_first = &run == &program.runs.front() && program.starts == program.runs.size();
     add(run.start_ns, is_first ? "started" : "started again", nullptr, !is_first);
     if (run.end_ns == 0) continue;
-    add(run.end_ns, run.outcome(),
-        run.has_failed() ? &failure_of_program(program, run, *vm) : nullptr,
-        run.ending == kReboot || run.ending == kShutdown || run.ending == kTurnedOff);
+    Draft* const draft =
+        add(run.end_ns, run.outcome(),
+            run.has_failed() ? &failure_of_program(program, run, *vm) : nullptr,
+            run.ending == kReboot || run.ending == kShutdown || run.ending == kTurnedOff);
+    for (std::string sentence : run.loss ? run.loss->sentences() : std::vector<std::string>())
+      draft->incident.summary.push_back(sentence.replace(0, 1, "In " + vm->name + ", t"));
   }
   // The cluster may have refused the report of the failure, as under `up --no-faults`.
   if (program.runs.back().has_failed() && program.state == ProgramStatus::State::kWaiting)

@@ -208,7 +208,8 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
     return std::pair(!one.is_still_down(), -length_until(one, now));
   });
 
-  incident.summary = outcomes_of(incident.affected, now);
+  const std::vector<std::string> losses =
+      std::exchange(incident.summary, outcomes_of(incident.affected, now));
   if (incident.affected.empty() && impact != Incident::Impact::kPlanned &&
       (draft.suspect == nullptr || !draft.suspect->stops_cluster)) {
     incident.summary.emplace_back(draft.may_have_contributed
@@ -216,6 +217,7 @@ Incident finish(Draft draft, const History& history, std::int64_t now) {
                                   : incident.end_ns == 0 ? "No outage has been traced to it so far."
                                                          : "No outage was traced to it.");
   }
+  incident.summary.insert(incident.summary.end(), losses.begin(), losses.end());
   if (is_active && incident.cause.kind == Cause::Kind::kFault)
     incident.summary.emplace_back("The fault is still active.");
   if (is_active && (draft.suspect->harm == Harm::kSlows || draft.suspect->repeats() ||

@@ -23,6 +23,7 @@ std::optional<ProgramStatus> read_program(const std::filesystem::path& folder) {
   std::optional<ProgramStatus> status =
       text && text.value() ? incident::decode_program(*text.value()) : std::nullopt;
   if (!status || was_kept || is_program_kept(folder)) return status;
+  status->is_abandoned = status->state != ProgramStatus::State::kEnded;
   status->state = ProgramStatus::State::kEnded;
   if (!status->runs.empty() && status->runs.back().ending == ProgramRun::Ending::kNone)
     status->runs.back().ending = ProgramRun::Ending::kKeeperKilled;

@@ -3,7 +3,7 @@
 //   programs/VM_ID/status.json   a ProgramStatus, which the keeper replaces at each change
 //   programs/VM_ID/lock          held until the keeper and all processes of the program have ended
 //
-// tools/backend/program/program_folder.h adds the files that the nodes do not read. A snapshot does
+// tools/guest/program_folder.h adds the files that the nodes do not read. A snapshot does
 // not include the folder, because the program's own files are not restored either.
 #pragma once
 

@@ -1,5 +1,8 @@
 add_subdirectory(records)
 
+add_library(program_status STATIC program_status.cc)
+target_link_libraries(program_status PUBLIC cluster)
+
 # The object model is a library of its own, because only the interfaces use it.
 add_library(model STATIC
   classes.cc
@@ -54,4 +57,4 @@ add_library(model STATIC
   hyperv/vm.cc
   hyperv/vm_host.cc
   hyperv/vm_status.cc)
-target_link_libraries(model PUBLIC cluster records PRIVATE OpenSSL::Crypto)
+target_link_libraries(model PUBLIC cluster records program_status PRIVATE OpenSSL::Crypto)

@@ -6,10 +6,34 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "cluster/diagnosis/diagnosis.h"
+
 namespace failsim {
+
+struct LostFile {
+  std::string path;
+  std::uint64_t bytes = 0;       // The crash has changed or cut off so many.
+  std::string name_change = {};  // It is "creation", "renaming" or "removal" if one was undone.
+};
+
+// What a crash has done to the disk of a program.
+struct DiskLoss {
+  static constexpr std::size_t kMostNamed = 20;
+
+  // Returns one sentence for what was lost, and another if something could not be undone.
+  std::vector<std::string> sentences() const;
+
+  std::vector<LostFile> files = {};  // The largest loss comes first.
+  std::uint64_t file_count = 0;
+  std::uint64_t bytes = 0;
+  // These files kept unsynced changes. Each entry is a path with a clause that gives the reason.
+  std::vector<std::string> kept = {};
+  std::uint64_t kept_count = 0;
+};
 
 // One start of the program, and its end. The times are Unix times.
 struct ProgramRun {
@@ -30,24 +54,14 @@ struct ProgramRun {
 
   bool has_failed() const { return ending == Ending::kExited && exit_code != 0; }
   // Returns a predicate whose subject is the program, such as "exited with code 1".
-  std::string outcome() const {
-    constexpr std::array kOutcomes = {"has not ended",
-                                      "exited with code ",
-                                      "ended because the guest shut down",
-                                      "was killed because the guest booted again",
-                                      "was killed because the VM was turned off",
-                                      "was killed because the VM was deleted",
-                                      "was stopped by an operator",
-                                      "ended with the cluster",
-                                      "was killed together with `failsim guest run`"};
-    return kOutcomes.at(static_cast<std::size_t>(ending)) +
-           (ending == Ending::kExited ? std::to_string(exit_code) : "");
-  }
+  std::string outcome() const;
 
   std::int64_t start_ns = 0;
   std::int64_t end_ns = 0;
   Ending ending = Ending::kNone;
-  int exit_code = 0;  // A signal counts as 128 plus its number.
+  int exit_code = 0;                  // A signal counts as 128 plus its number.
+  std::uint64_t crashed_at_sync = 0;  // The fault crash-at-sync has struck before this sync.
+  std::optional<DiskLoss> loss = {};  // It is set after a crash, unless the VM had no disk.
 };
 
 struct ProgramStatus {
@@ -63,6 +77,13 @@ struct ProgramStatus {
   std::uint64_t starts = 0;
   std::uint64_t pauses = 0;
   std::vector<ProgramRun> runs = {};  // The oldest comes first.
+  bool is_detached = false;
+  // This sentence says that a fault was kinder to the program than a real one. It is usually empty.
+  std::string doubt = {};
+  bool is_abandoned = false;  // Its keeper was killed. The reader of the status finds that out.
 };
+
+// Returns what is wrong with these programs, for the diagnosis.
+std::vector<diagnosis::ProgramProblem> problems_of(const std::vector<ProgramStatus>& programs);
 
 }  // namespace failsim

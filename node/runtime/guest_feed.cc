@@ -3,6 +3,8 @@
 #include <array>
 #include <cerrno>
 #include <mutex>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include <fcntl.h>
@@ -10,6 +12,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
 #include "node/base/timer.h"
 #include "node/hypervisor/activity_listener.h"
@@ -51,13 +54,30 @@ pb::VmStanding::Phase standing_phase(const pb::Vm& vm) {
   return stays_off ? pb::VmStanding::OFF : pb::VmStanding::WAITING;
 }
 
-pb::VmStanding standing_of_vm(const pb::Vm* vm) {
+// The guest thread compares these after each of its turns, so this has to be cheap.
+auto fields_of(const pb::GuestActivity& activity) {
+  return std::tuple(activity.recovery(), activity.epoch(), activity.boot_id(), activity.booted_at(),
+                    activity.lease_until());
+}
+
+std::set<NodeId> memory_hosts_of(const ClusterState& state, const pb::Vm& vm) {
+  const bool saves = vm.has_operation() && plan_under_way(vm).final_state == VmState::kSaved;
+  if (vm.want() == pb::GUEST_ABSENT || saves || vm.has_saved_state()) return {};
+  const pb::Task* const task = state.task(vm.job());
+  if (task == nullptr) return {vm.owner()};
+  return {vm.owner(), task->job().source(), task->job().target()};
+}
+
+pb::VmStanding standing_of_vm(const ClusterState& state, const pb::Vm* vm) {
   pb::VmStanding standing;
   standing.set_phase(vm == nullptr ? pb::VmStanding::DELETED : standing_phase(*vm));
   if (vm == nullptr) return standing;
   standing.set_name(vm->name());
   standing.set_boot_id(vm->boot_id());
   standing.set_has_failed_application(vm->has_failed_application());
+  standing.set_has_shut_down(vm->want() == pb::GUEST_SHUT_DOWN);
+  standing.set_lacks_volume(!has_usable_volumes(state, *vm));
+  for (const NodeId host : memory_hosts_of(state, *vm)) standing.add_memory_hosts(host);
   return standing;
 }
 
@@ -81,10 +101,7 @@ class GuestFeed::Channel final : public ActivityListener {
 
   void take(const std::optional<pb::GuestActivity>& activity) override {
     const std::lock_guard lock(mutex_);
-    if (activity.has_value() == report_.has_activity() &&
-        (!activity || activity->SerializeAsString() == report_.activity().SerializeAsString())) {
-      return;
-    }
+    if (fields_of(activity.value_or(pb::GuestActivity())) == fields_of(report_.activity())) return;
     report_.clear_activity();
     if (activity) *report_.mutable_activity() = *activity;
     send();
@@ -100,8 +117,22 @@ class GuestFeed::Channel final : public ActivityListener {
     send();
   }
 
+  void take(const std::vector<FaultInForce>& faults) {
+    const std::lock_guard lock(mutex_);
+    report_.clear_faults();
+    for (const FaultInForce& fault : faults) {
+      pb::HostReport::Fault& added = *report_.add_faults();
+      added.set_id(fault.id);
+      added.set_order(fault::to_text(fault.order));
+      added.set_since(fault.since);
+      added.set_until(fault.until);
+    }
+    send();
+  }
+
  private:
   void send() {
+    report_.set_is_report(true);
     const std::string bytes = report_.SerializeAsString();
     if (::send(socket_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL) < 0)
       ::shutdown(socket_.get(), SHUT_RDWR);
@@ -161,6 +192,7 @@ void GuestFeed::await_message(std::list<Subscriber>::iterator subscriber) {
       return;
     }
     subscriber->vm_id.assign(bytes.data(), static_cast<std::size_t>(size));
+    if (!faults_.empty()) subscriber->channel->take(faults_);
     if (const std::optional<Applied> applied = read_state_()) update(*subscriber, *applied);
     await_message(subscriber);
   });
@@ -174,6 +206,11 @@ void GuestFeed::state_changed() {
   }
 }
 
+void GuestFeed::set_faults(std::vector<FaultInForce> faults) {
+  faults_ = std::move(faults);
+  for (Subscriber& subscriber : subscribers_) subscriber.channel->take(faults_);
+}
+
 void GuestFeed::update(Subscriber& subscriber, const Applied& applied) {
   const bool is_new = subscriber.guest.empty();
   if (is_new) {
@@ -183,7 +220,7 @@ void GuestFeed::update(Subscriber& subscriber, const Applied& applied) {
   }
   const pb::Vm* vm = applied.state.vm_of_guest(subscriber.guest);
   if (vm != nullptr && vm->vm_id() != subscriber.vm_id) vm = nullptr;
-  subscriber.channel->take(standing_of_vm(vm), applied);
+  subscriber.channel->take(standing_of_vm(applied.state, vm), applied);
   if (is_new && vm != nullptr) hypervisor_.watch(subscriber.guest, subscriber.channel);
 }
 

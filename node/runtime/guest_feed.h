@@ -1,4 +1,4 @@
-// Tells the keepers of guest programs (tools/backend/program/keeper.h) what their VMs do here.
+// Tells the keepers of guest programs (tools/guest/keeper.h) what their VMs do here.
 //
 // A keeper connects to a socket in the abstract namespace, and sends the ID of a VM. The node then
 // sends a pb::HostReport whenever that changes. Only the node's own user may connect, and nothing
@@ -17,6 +17,7 @@
 
 #include "cluster/base/error.h"
 #include "cluster/state/cluster_state.h"
+#include "node/faults/switchboard.h"
 #include "node/hypervisor/hypervisor.h"
 #include "storage/posix_file.h"
 
@@ -43,6 +44,8 @@ class GuestFeed {
 
   std::optional<Error> listen(const std::string& address);
   void state_changed();
+  // Call it whenever a fault begins, ends, pauses or resumes.
+  void set_faults(std::vector<FaultInForce> faults);
 
  private:
   class Channel;
@@ -57,6 +60,7 @@ class GuestFeed {
   const ReadState read_state_;
   boost::asio::posix::stream_descriptor listener_;
   std::list<Subscriber> subscribers_;
+  std::vector<FaultInForce> faults_;
 };
 
 }  // namespace failsim::node

@@ -149,6 +149,9 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
   config.set_memory_pressure = [this](std::uint64_t bytes) {
     hypervisor_->set_memory_pressure(bytes);
   };
+  config.tell_keepers = [this](std::vector<FaultInForce> faults) {
+    guest_feed_->set_faults(std::move(faults));
+  };
   const FaultFiles files(directory_above(config_.directory), ::getppid());
   if (files.exist()) config.files = files;
   if (config.observations != nullptr) {

@@ -42,6 +42,7 @@ NEEDS = {
     r"(?:^|[|(;&]| -- ) *(jq|wsl|go|npm|ansible|ansible-playbook|/usr/bin/python3) ": r"needs \1",
     r"(?:^import|python3 -m) (winrm|pytest|pip)\b": r"needs_python \1",
     r" --script ": "needs_sandbox",
+    r" guest run | --service ": "needs_guest_machine",
     r"\b(redis-server|etcdctl) ": r"needs \1",
 }
 

@@ -67,7 +67,7 @@ below+=' cluster/[a-z_]+[.]h'
 order cluster fault member windows_log
 below='cluster/ storage/'
 order node base power model incident journal guard http transport volume hypervisor loop faults api page runtime
-order tools base check control backend scenario analysis windows cli dev
+order tools base check control backend guest scenario analysis windows cli dev
 
 # The code of files, each line after "file:line:" and a tab: comments gone, literals empty, includes
 # kept.

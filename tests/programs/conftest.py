@@ -1,7 +1,7 @@
 import pytest
 
 pytest.register_assert_rewrite("witness")
-from witness import SETTINGS, Service
+from witness import SETTINGS, Agent, Service
 
 
 def pytest_collection_modifyitems(items):
@@ -17,6 +17,19 @@ def service(cluster):
     yield created
     cluster.delete()
     assert created.processes() == {}
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    """The working directory of the test and of its programs."""
+    monkeypatch.chdir(tmp_path)
+    return tmp_path
+
+
+@pytest.fixture
+def agent(cluster, service, folder):
+    with Agent(cluster, "db") as started:
+        yield started
 
 
 @pytest.fixture

@@ -1,73 +1,18 @@
-"""Moves and fails the VMs of PostgreSQL and Redis under load, and then looks for every acknowledged write."""
+"""Moves and crashes the VMs of real databases under load, and then looks for every acknowledged write."""
 import os
 import shutil
-import socket
-import subprocess
 import tempfile
 import threading
 from pathlib import Path
 
 import pytest
 
+from databases import Etcd, PostgreSQL, Redis
 from witness import until
 
 MIGRATIONS = 50
-FAILOVERS = 20
-
-
-class Redis:
-    failures = (OSError,)
-
-    def __init__(self, folder):
-        if not shutil.which("redis-server"):
-            pytest.skip("redis-server is not installed.")
-        self.command = ["redis-server", "--bind", "{address}", "--dir", folder,
-                        "--appendonly", "yes", "--appendfsync", "always"]
-
-    def connect(self, address):
-        self.stream = socket.create_connection((address, 6379)).makefile("rwb", buffering=0)
-
-    def ask(self, line):
-        self.stream.write(line.encode() + b"\r\n")
-        reply = self.stream.readline()
-        if not reply.endswith(b"\r\n") or reply.startswith(b"-"):
-            raise ConnectionError(reply)
-        return int(reply[1:])
-
-    def write(self, number):
-        self.ask(f"rpush written {number}")
-
-    def read(self):
-        count = self.ask("lrange written 0 -1")
-        return {int((self.stream.readline(), self.stream.readline())[1]) for _ in range(count)}
-
-
-class PostgreSQL:
-    def __init__(self, folder):
-        self.driver = pytest.importorskip("psycopg2")
-        self.failures = (self.driver.OperationalError, self.driver.InterfaceError)
-        programs = max(Path("/usr/lib/postgresql").glob("*/bin"), default=None) or pytest.skip("PostgreSQL is not installed.")
-        user = []
-        if os.geteuid() == 0:  # PostgreSQL refuses to run as root.
-            shutil.chown(folder, "nobody")
-            user = ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"]
-        subprocess.run([*user, programs / "initdb", "--auth=trust", "--username=test", "--no-sync", folder], check=True, cwd="/")
-        with open(Path(folder, "pg_hba.conf"), "a") as rules:
-            rules.write("host all all 127.0.0.0/8 trust\n")
-        self.command = [*user, programs / "postgres", "-D", folder, "-h", "{address}", "-k", ""]
-
-    def connect(self, address):
-        connection = self.driver.connect(host=address, user="test", dbname="postgres")
-        connection.autocommit = True
-        self.cursor = connection.cursor()
-        self.cursor.execute("create table if not exists written (number integer)")
-
-    def write(self, number):
-        self.cursor.execute("insert into written values (%s)", [number])
-
-    def read(self):
-        self.cursor.execute("select number from written")
-        return {number for number, in self.cursor}
+CRASHES = 100
+FAULTS = ["kill OWNER", "power-off OWNER", "guest-crash db", "kill OWNER", "guest-crash db"] * 4 + ["freeze OWNER"]
 
 
 def copies_in(folder):
@@ -121,27 +66,59 @@ class Load:
             thread.join()
 
 
-@pytest.mark.parametrize("kind", [Redis, PostgreSQL])
-def test_no_acknowledged_write_is_lost_and_no_process_is_left(cluster, kind):
+@pytest.fixture
+def data(cluster):
+    cluster.failsim("vm", "create", "db", "--memory", "64MiB", "--start")
+    cluster.failsim("property", "set", "group/db", "FailoverThreshold", 1000)
+    cluster.failsim("property", "set", "cluster", "QuarantineThreshold", 1000)
     with tempfile.TemporaryDirectory(dir="/tmp") as folder:
-        database = kind(folder)
-        cluster.failsim("vm", "create", "db", "--memory", "64MiB", "--start")
-        cluster.failsim("property", "set", "group/db", "FailoverThreshold", 1000)
-        with cluster.guest("db", database.command) as db:
-            load = Load(database, db.address, folder)
+        yield folder
+
+
+def database_in(folder, kind, settings):
+    if not shutil.which(kind.program):
+        pytest.skip(f"{kind.program} is not installed.")
+    return kind(folder, *settings)
+
+
+def crash(cluster, db, number):
+    owner, starts = cluster.ask("/v1/vms/db")["owner_node"], db.status()["starts"]
+    with cluster.fault(FAULTS[number % len(FAULTS)].replace("OWNER", owner)):
+        cluster.wait(f"vm(db).restarts > {number}")
+    cluster.wait(f"node({owner}).state == Up")
+    until(lambda: db.status()["starts"] == starts + 1, "the database was started again")
+
+
+@pytest.mark.parametrize("kind, settings", [(Redis, ["always"]), (PostgreSQL, []), (Etcd, [])])
+def test_no_acknowledged_write_is_lost_and_no_process_is_left(cluster, data, kind, settings):
+    database = database_in(data, kind, settings)
+    with cluster.guest("db", ["env", "-C", data, *database.command]) as db:
+        load = Load(database, db.address, data)
+        load.wait_for_writes()
+        for _ in range(MIGRATIONS):
+            cluster.failsim("migrate", "db")
             load.wait_for_writes()
-            for _ in range(MIGRATIONS):
-                cluster.failsim("migrate", "db")
-                load.wait_for_writes()
-            assert load.connections == 1
-            for round_ in range(FAILOVERS):
-                owner = cluster.ask("/v1/vms/db")["owner_node"]
-                with cluster.fault(["kill", "power-off", "kill", "freeze"][round_ % 4], owner):
-                    until(lambda: load.connections == round_ + 2, "the client had a new connection")
-                cluster.wait(f"node({owner}).state == Up")
-                load.wait_for_writes()
-            load.end()
-            print(f"{kind.__name__} has acknowledged {len(load.acknowledged)} writes.")
-            assert set(load.acknowledged) <= database.read()
-            assert (db.status()["starts"], load.most_copies) == (FAILOVERS + 1, 1)
-        assert copies_in(folder) == set()
+        assert load.connections == 1
+        for number in range(CRASHES):
+            crash(cluster, db, number)
+            load.wait_for_writes()
+        load.end()
+        print(f"{kind.__name__} has acknowledged {len(load.acknowledged)} writes.")
+        assert set(load.acknowledged) <= database.read()
+        assert (db.status()["starts"], load.most_copies) == (CRASHES + 1, 1)
+    assert copies_in(data) == set()
+
+
+@pytest.mark.parametrize("kind, settings", [(Redis, ["everysec"]), (PostgreSQL, ["fsync=off"])])
+def test_a_database_that_does_not_sync_loses_acknowledged_writes(cluster, data, kind, settings):
+    database = database_in(data, kind, settings)
+    with cluster.guest("db", database.command) as db:
+        load = Load(database, db.address, data)
+        for number in range(3):
+            load.wait_for_writes()
+            crash(cluster, db, number)
+        load.wait_for_writes()
+        load.end()
+        lost = set(load.acknowledged) - database.read()
+        print(f"{kind.__name__} has lost {len(lost)} of {len(load.acknowledged)} writes.")
+        assert lost

@@ -11,8 +11,8 @@ from failsim import Cluster
 from witness import connect, until
 
 
-def foreground(cluster, *command, prefix=()):
-    return subprocess.Popen([*prefix, "failsim", "--dir", cluster.directory, "guest", "run", "db", "--", *command],
+def foreground(cluster, *command, prefix=(), options=()):
+    return subprocess.Popen([*prefix, "failsim", "--dir", cluster.directory, "guest", "run", "db", *options, "--", *command],
                             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
 
@@ -67,8 +67,6 @@ def failsim_processes_of(process):
 
 
 def test_nothing_is_left_if_all_processes_of_the_command_are_killed(cluster, service):
-    if subprocess.run(["unshare", "--user", "--map-current-user", "--pid", "--fork", "--mount-proc", "true"]).returncode:
-        pytest.skip("User namespaces cannot be created here.")
     command = foreground(cluster, *service.command)
     connect(address_of(cluster))
     processes = failsim_processes_of(command.pid)
@@ -78,17 +76,21 @@ def test_nothing_is_left_if_all_processes_of_the_command_are_killed(cluster, ser
     command.wait()
     service.wait_until_gone()
     until(lambda: cluster.ask("/v1/vms/db")["program"]["runs"][0]["ending"] == "keeper-killed", "the VM showed the end")
+    assert [one["reason"] for one in cluster.ask("/v1/problems")] == ["vm-program-gone"]
     connect(cluster.guest("db", service.command).address)
+    assert cluster.ask("/v1/problems") == []
 
 
-def test_without_namespaces_it_states_the_weaker_guarantee_and_keeps_it(cluster, service):
+def test_without_namespaces_it_is_refused_and_signals_only_states_its_weaker_guarantee(cluster, service):
     forbid = "echo 0 >/proc/sys/user/max_pid_namespaces && exec \"$@\""
     prefix = ["unshare", "--user", "--map-root-user", "sh", "-c", forbid, "-"]
     if subprocess.run([*prefix, "true"]).returncode:
         pytest.skip("User namespaces cannot be created here.")
     if os.geteuid() != 0:
         prefix[3:] = ["sh", "-c", forbid, "-", "unshare", f"--map-user={os.geteuid()}", f"--map-group={os.getegid()}"]
-    command = foreground(cluster, *service.command, prefix=prefix)
+    refused = foreground(cluster, "true", prefix=prefix)
+    assert "--signals-only" in refused.communicate()[1] and refused.returncode == 69
+    command = foreground(cluster, *service.command, prefix=prefix, options=["--signals-only"])
     assert "can be left behind" in command.stderr.readline()
     connect(address_of(cluster))
     cluster.failsim("vm", "pause", "db")

@@ -47,24 +47,23 @@ def test_a_host_that_is_lost_by_hand_means_silence_and_then_a_reset(cluster, ser
     cluster.failsim("property", "set", "group/db", "PossibleOwners", "node-1")
     connection, old = connect(db.address), set(service.processes())
     os.kill(cluster.ready["nodes"][0]["pid"], number)
-    service.wait_until_stopped()
+    until(lambda: set(service.processes().values()) <= {"T"}, "the program was stopped or killed")
     cluster.wait("node(node-1).state != Up")
-    assert service.processes() == dict.fromkeys(old, "T")
     cluster.failsim("property", "set", "group/db", "PossibleOwners", "node-1,node-2")
     assert not echoes(connection)
     connect(db.address)
     assert not old & set(service.processes())
     assert endings(db) == ["reboot", "none"]
-    assert "in db was killed because the guest booted again" in " ".join(cluster.incident().split())
+    assert "in db was killed because the guest lost its memory" in " ".join(cluster.incident().split())
 
 
 def test_it_starts_only_when_the_guest_has_booted(cluster, service, db):
     connection = connect(db.address)
     cluster.failsim("property", "set", "vm/db", "BootTime", 3_600_000)
     cluster.failsim("vm", "reset", "db", "--no-wait")
-    service.wait_until_stopped()
+    service.wait_until_gone()
     until(lambda: (cluster.ask("/v1/vms/db")["guest"] or {}).get("executing"), "the new guest executed")
-    assert endings(db) == ["none"]
+    assert endings(db) == ["reboot"]
     cluster.failsim("time", "advance", "2h")
     assert not echoes(connection)
     connect(db.address)

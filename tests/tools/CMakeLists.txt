@@ -54,6 +54,7 @@ target_compile_definitions(failsim_cli_test PRIVATE
   FAILSIM_PROGRAM="$<TARGET_FILE:failsim>")
 add_dependencies(failsim_cli_test failsim failsim-node)
 add_subdirectory(backend/simulation)
+add_subdirectory(guest)
 add_subdirectory(scenario)
 add_subdirectory(check)
 add_subdirectory(check/report)

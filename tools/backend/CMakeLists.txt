@@ -14,6 +14,7 @@ add_library(launcher STATIC
   directory_lock.cc
   gateway.cc
   initial_state.cc
+  keeper_signals.cc
   launcher.cc
   machine_commands.cc
   older_stores.cc

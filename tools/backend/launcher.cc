@@ -198,6 +198,7 @@ SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescriptio
   supervisor.intercepts = options.intercepts;
   supervisor.start_time_ns = options.birth.start_time_ns;
   supervisor.ready_file = options.ready_file;
+  supervisor.awaits_import = options.birth.prepare != nullptr;
   supervisor.make_backend = options.make_backend;
   supervisor.serve_wait = options.serve_wait;
   return supervisor;
@@ -331,6 +332,11 @@ int launch_in_foreground(const LaunchOptions& options, bool follow_logs,
 }
 
 bool take_down(const ClusterDirectory& directory) {
+  if (directory.runs_in_other_namespace()) {
+    fail(Code::kAccessDenied,
+         "The cluster's processes are not visible from here, as in a VM's program or a container.",
+         "Stop the cluster from where it was started.");
+  }
   const std::optional<ClusterDescription> description = directory.description();
   const std::optional<RunningProcesses> running = directory.processes();
   bool any = false;

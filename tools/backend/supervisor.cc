@@ -22,6 +22,7 @@
 #include "tools/backend/client/registry.h"
 #include "tools/backend/control_endpoint.h"
 #include "tools/backend/gateway.h"
+#include "tools/backend/keeper_signals.h"
 #include "tools/backend/machine_commands.h"
 #include "tools/backend/owned_files.h"
 #include "tools/backend/readiness_watch.h"
@@ -232,6 +233,7 @@ void Supervisor::restore_files() {
     options_.description = restore_staged_files(directory, name);
   }
   are_files_restored_ = true;
+  tell_keepers(directory, KeeperNews::kRestore);
 }
 
 // For `failsim ps`; again when the number of its nodes has changed.
@@ -307,7 +309,10 @@ bool Supervisor::poll_input() {
 void Supervisor::take_signals() {
   signalfd_siginfo info;
   while (::read(signals_, &info, sizeof info) == sizeof info) {
-    if (info.ssi_signo == SIGCHLD) continue;
+    if (info.ssi_signo == SIGCHLD) {
+      tell_keepers(options_.directory, KeeperNews::kProcesses);
+      continue;
+    }
     reset_.reset();
     if (info.ssi_signo == SIGINT && interrupted_) {
       stop(SIGKILL);
@@ -353,6 +358,9 @@ void Supervisor::take_command() {
   json::object answer;
   try {
     answer = obey(command.value_or(json::object{}));
+    // The keepers learn of a frozen process before the client does.
+    if (disturbs_cluster(text_in(*command, "command")))
+      tell_keepers(options_.directory, KeeperNews::kProcesses);
   } catch (const Failure& failure) {
     answer = {{"error", to_json(failure.error)}};
   } catch (const std::exception& error) {  // One client's command must not end the cluster.
@@ -380,7 +388,8 @@ json::object Supervisor::obey(const json::object& command) {
   if (auto answer = backend_->own_command(verb, command)) {
     return *answer;
   }
-  if (verb == "members-changed") {
+  if (verb == "imported") options_.awaits_import = false;
+  if (verb == "members-changed" || verb == "imported") {
     publish();
     return {};
   }
@@ -477,6 +486,7 @@ void Supervisor::stop_after(Failure failure) {
 }
 
 void Supervisor::stop(int signal) {
+  tell_keepers(options_.directory, KeeperNews::kOrderlyEnd);
   shutdown_.begin();  // first: a node that was killed by a fault is not started again now
   if (backend_ != nullptr) backend_->stop();
   readiness_.request_stop();
@@ -504,6 +514,7 @@ json::object Supervisor::endpoints() const {
 void Supervisor::publish() {
   const bool was_stale = state_files_.retry_due().has_value();
   const std::optional<Failure> failure = state_files_.write();
+  tell_keepers(options_.directory, KeeperNews::kProcesses);
   if (failure && is_launching_) fail(failure->error);
   if (failure && !was_stale) say(failure->error.message);
 }
@@ -521,7 +532,7 @@ void Supervisor::write_endpoints() const {
 
 // With the secrets, which endpoints.json only points to.
 void Supervisor::publish_ready_file() const {
-  if (!has_endpoints() || options_.ready_file.empty()) return;
+  if (!has_endpoints() || options_.ready_file.empty() || options_.awaits_import) return;
   json::object content = endpoints();
   if (gateway_ && gateway_->access()) content["winrm"] = *gateway_->access();
   try {

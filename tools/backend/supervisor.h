@@ -37,6 +37,7 @@ struct SupervisorOptions {
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.
   std::function<void(const json::object&)> on_ready = nullptr;
+  bool awaits_import = false;  // The ready file appears only after the command "imported".
   std::optional<std::int64_t> start_time_ns = std::nullopt;  // See CreationOptions.
 
   // The virtual cluster of a fault sweep is in lockstep (tools/backend/virtual/lockstep.h).

@@ -9,6 +9,7 @@
 #include <thread>
 
 #include <poll.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -33,38 +34,21 @@ std::string boot_id() {
   return text;
 }
 
-// A descriptor of exactly the marked process; -1 if it is gone, or if the kernel has no pidfd.
-class ProcessHandle {
- public:
-  explicit ProcessHandle(const ProcessMark& mark) {
-    if (mark.pid <= 0) return;
-    descriptor_ = static_cast<int>(::syscall(SYS_pidfd_open, mark.pid, 0));
-    // Compared after the open: from here on the descriptor cannot mean another process.
-    if (descriptor_ >= 0 && mark_of(mark.pid) != mark) close();
-  }
-  ~ProcessHandle() { close(); }
-  ProcessHandle(const ProcessHandle&) = delete;
-  ProcessHandle& operator=(const ProcessHandle&) = delete;
-
-  int get() const { return descriptor_; }
-
- private:
-  void close() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-    descriptor_ = -1;
-  }
-  int descriptor_ = -1;
-};
+std::uint64_t own_pid_namespace() {
+  struct stat status = {};
+  return ::stat("/proc/self/ns/pid", &status) == 0 ? status.st_ino : 0;
+}
 
 }  // namespace
 
 json::object to_json(const ProcessMark& mark) {
-  return {{"pid", mark.pid}, {"start_ticks", mark.start_ticks}, {"boot_id", mark.boot_id}};
+  return {{"pid", mark.pid}, {"start_ticks", mark.start_ticks}, {"boot_id", mark.boot_id},
+          {"pid_namespace", mark.pid_namespace}};
 }
 
 ProcessMark mark_from_json(const json::object& object) {
   return {static_cast<pid_t>(number_in(object, "pid")), number_in(object, "start_ticks"),
-          text_in(object, "boot_id")};
+          text_in(object, "boot_id"), number_in(object, "pid_namespace"_opt)};
 }
 
 namespace {
@@ -122,7 +106,12 @@ bool poll_until_gone(const ProcessMark& mark, std::chrono::steady_clock::time_po
 std::optional<ProcessMark> mark_of(pid_t pid) {
   const std::optional<ProcessStat> stat = stat_of(pid);
   if (!stat || stat->has_ended) return std::nullopt;
-  return ProcessMark{pid, stat->start_ticks, boot_id()};
+  return ProcessMark{pid, stat->start_ticks, boot_id(), own_pid_namespace()};
+}
+
+bool is_hidden(const ProcessMark& mark) {
+  return mark.pid_namespace != 0 && mark.pid_namespace != own_pid_namespace() &&
+         mark.boot_id == boot_id();
 }
 
 bool is_stopped(const ProcessMark& mark) {
@@ -146,8 +135,14 @@ bool is_alive(const ProcessMark& mark) {
   return mark.pid > 0 && mark_of(mark.pid) == mark;
 }
 
+FileDescriptor descriptor_of(const ProcessMark& mark) {
+  FileDescriptor process(static_cast<int>(::syscall(SYS_pidfd_open, mark.pid, 0)));
+  // From here on, the descriptor cannot mean another process.
+  return is_alive(mark) ? std::move(process) : FileDescriptor();
+}
+
 bool send_signal(const ProcessMark& mark, int signal) {
-  const ProcessHandle process(mark);
+  const FileDescriptor process = descriptor_of(mark);
   if (process.get() >= 0 &&
       ::syscall(SYS_pidfd_send_signal, process.get(), signal, nullptr, 0) == 0)
     return true;
@@ -159,7 +154,7 @@ bool send_signal(const ProcessMark& mark, int signal) {
 }
 
 bool wait_until_gone(const ProcessMark& mark, std::chrono::milliseconds limit) {
-  const ProcessHandle process(mark);
+  const FileDescriptor process = descriptor_of(mark);
   const auto deadline = std::chrono::steady_clock::now() + limit;
   if (process.get() < 0) return poll_until_gone(mark, deadline);
   while (true) {

@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "cluster/base/unicode.h"
+#include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/cluster_file/import.h"
 #include "tools/backend/cluster_file/keys.h"
@@ -113,12 +114,6 @@ whatif::ClusterFile file_to_import(Context& context, const Arguments& arguments)
     fail_usage(std::string(option) + " cannot be combined with --import, because the file sets it.",
                "Leave it out.");
   }
-  if (arguments.given("--ready-file")) {
-    fail_usage(
-        "--ready-file cannot be combined with --import: the file would appear before the VMs "
-        "exist.",
-        "Use --detach, which returns when the VMs are running.");
-  }
   whatif::ClusterInput input =
       cluster_in_files(arguments.all("--import"), arguments, arguments.flag("--realistic"));
   for (const std::string& one : whatif::name_warnings(*input.cluster))
@@ -153,6 +148,7 @@ void import_cluster(const Context& context, const whatif::ClusterFile& file, Lau
     Client client(directory, directory.description().value_or(ClusterDescription()),
                   context.options().time_limit);
     whatif::finish_import(client, file, state);
+    command_supervisor(directory, {{"command", "imported"}});
   } catch (Failure& failure) {  // half a cluster that runs would be taken for the whole
     take_down(directory);
     failure.error.message = "The import failed: " + failure.error.message;

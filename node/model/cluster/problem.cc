@@ -3,6 +3,7 @@
 
 #include "cluster/diagnosis/diagnosis.h"
 #include "node/model/classes.h"
+#include "node/model/computer/computer_view.h"
 
 namespace failsim::model {
 namespace {
@@ -82,8 +83,9 @@ constexpr std::string_view kProblemColumns[] = {"severity", "object", "reason", 
 
 Objects list_problems(const Snapshot& snapshot) {
   Objects problems;
-  for (diagnosis::Problem& problem :
-       diagnosis::diagnose(snapshot.state, {snapshot.clock_ns, snapshot.view, snapshot.live})) {
+  for (diagnosis::Problem& problem : diagnosis::diagnose(
+           snapshot.state,
+           {snapshot.clock_ns, snapshot.view, snapshot.live, problems_of(programs_in(snapshot))})) {
     problems.emplace_back(problem_object(std::move(problem))).snapshot = &snapshot;
   }
   return problems;

@@ -4,6 +4,14 @@
 
 namespace failsim::model {
 
+const std::vector<ProgramStatus>& programs_in(const Snapshot& snapshot) {
+  static const std::vector<ProgramStatus> none;
+  ComputerView* const view = snapshot.computers.get();
+  if (view == nullptr) return none;
+  if (view->load_programs) view->programs = std::exchange(view->load_programs, nullptr)();
+  return view->programs;
+}
+
 records::RecordSet records_of(const Snapshot& snapshot, const pb::Node& node) {
   ComputerView empty;
   ComputerView& view = snapshot.computers == nullptr ? empty : *snapshot.computers;

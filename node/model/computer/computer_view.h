@@ -22,12 +22,13 @@ struct ComputerView {
   bool has_quorum = true;
   std::function<std::vector<ProgramStatus>()> load_programs = {};  // It is called at most once.
 
-  std::map<std::string, ProgramStatus> programs = {};  // The key is the ID of the VM.
+  std::vector<ProgramStatus> programs = {};
   std::map<NodeId, records::RecordSet> loaded = {};
   // A getter cannot fail, so the caller has to discard its result if this is set.
   std::optional<Error> error = {};
 };
 
+const std::vector<ProgramStatus>& programs_in(const Snapshot& snapshot);
 records::RecordSet records_of(const Snapshot& snapshot, const pb::Node& node);
 ComputerPower power_of(const Snapshot& snapshot, const pb::Node& node);
 // Returns an object of `type` for each of the node's records of a class. Its key is the record's.

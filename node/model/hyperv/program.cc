@@ -1,6 +1,6 @@
 #include "node/model/hyperv/program.h"
 
-#include <utility>
+#include <algorithm>
 
 #include "node/model/classes.h"
 #include "node/model/computer/computer_view.h"
@@ -9,11 +9,26 @@ namespace failsim::model {
 namespace {
 
 const ProgramStatus& program_status(const Object& vm) {
-  return vm.snapshot->computers->programs.at(vm.group->vm_id());
+  return *std::ranges::find(programs_in(*vm.snapshot), vm.group->vm_id(), &ProgramStatus::vm_id);
 }
 
 const ProgramRun& program_run(const Object& run) {
   return program_status(run).runs.at(static_cast<std::size_t>(run.part));
+}
+
+Value lost_paths(const Object& run) {
+  std::vector<Value> paths;
+  for (const LostFile& file : program_run(run).loss.value_or(DiskLoss()).files)
+    paths.emplace_back(file.path);
+  return paths;
+}
+
+Value loss_in_words(const Object& run) {
+  if (!program_run(run).loss) return {};
+  std::string text;
+  for (const std::string& sentence : program_run(run).loss->sentences())
+    text += (text.empty() ? "" : " ") + sentence;
+  return text;
 }
 
 constexpr Property kProgramRunProperties[] = {
@@ -44,6 +59,15 @@ constexpr Property kProgramRunProperties[] = {
      kText,
      "The same in words.",
      [](const Object& run) -> Value { return program_run(run).outcome(); }},
+    {{.json = "lost_bytes"},
+     or_null(kUint64),
+     "How many unsynced bytes the crash has lost; null unless the run ended with a crash of its "
+     "disk.",
+     [](const Object& run) {
+       return program_run(run).loss ? program_run(run).loss->bytes : Value();
+     }},
+    {{.json = "lost_files"}, many(kText), "The files with the largest losses.", lost_paths},
+    {{.json = "loss"}, or_null(kText), "What the crash has lost, in words.", loss_in_words},
 };
 constexpr Class kProgramRun = {.schema = "ProgramRun",
                                .help = "One start of a guest program, and its end.",
@@ -92,13 +116,7 @@ const Class kGuestProgram = {.schema = "GuestProgram",
                              .properties = kGuestProgramProperties};
 
 bool has_program(const Snapshot& snapshot, const pb::Vm& vm) {
-  ComputerView* const view = snapshot.computers.get();
-  if (view == nullptr) return false;
-  if (view->load_programs) {
-    for (const ProgramStatus& status : std::exchange(view->load_programs, nullptr)())
-      view->programs[status.vm_id] = status;
-  }
-  return view->programs.contains(vm.vm_id());
+  return std::ranges::count(programs_in(snapshot), vm.vm_id(), &ProgramStatus::vm_id) != 0;
 }
 
 Value program_of_vm(const Object& vm) {

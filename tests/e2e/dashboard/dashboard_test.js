@@ -138,10 +138,10 @@ const tests = {
     await page.press('#tabs button', 'VMs');
     await page.click('#list td', 'db');
     await page.see('#detail dt', 'Owner node');
-    await lab.run('guest', 'run', 'db', '--detach', '--', 'sleep', '1000');
+    await lab.run('guest', 'run', 'db', '--detach', '--signals-only', '--', 'sleep', '1000');
     await page.see('#detail', 'Started at');
     await lab.run('vm', 'reset', 'db');
-    await page.see('#detail', 'was killed because the guest booted again');
+    await page.see('#detail', 'was killed because the guest lost its memory');
     await lab.run('guest', 'stop', 'db');
     await page.see('#detail', 'was stopped by an operator');
   },

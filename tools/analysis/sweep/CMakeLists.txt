@@ -59,6 +59,7 @@ add_library(sweep STATIC
   driver/interruption.cc
   driver/invariant_probe.cc
   driver/invariants.cc
+  driver/setup_programs.cc
   driver/time_limit.cc
   driver/timed_faults.cc
   driver/trials.cc
@@ -74,7 +75,7 @@ add_library(sweep STATIC
   secrets.cc
   single_run.cc
   sweep.cc)
-target_link_libraries(sweep PUBLIC guest_program watch report)
+target_link_libraries(sweep PUBLIC guest watch report)
 
 add_subdirectory(report)
 target_link_libraries(sweep PRIVATE sweep_style)

@@ -22,6 +22,7 @@ namespace failsim::cli::sweep {
 namespace {
 
 constexpr const char* kSnapshot = "sweep";
+constexpr const char* kSnapshotBeforeSetup = "before-setup";
 // A drain that the program did not wait for can take long, but is cheap in virtual time.
 constexpr std::chrono::milliseconds kVirtualIdleLimit = std::chrono::hours(1);
 // A node that has just been started needs a moment before it answers.
@@ -63,17 +64,30 @@ Runner::Runner(const Options& options, const ClusterDirectory& directory, const 
       client_(directory, directory.description().value(), options.time_limit),
       environment_(environment_for(client_, folder)) {
   add_cluster_secrets(directory, *options.secrets);
-  run_setup(client_, options, environment_, folder);
+  if (!options.is_virtual && !options.setup.empty()) save_snapshot(client_, kSnapshotBeforeSetup);
+  set_up();
   set_computer_name(environment_, client_.directory());  // The set-up may have evicted a node.
   program_ =
       options.script ? make_script_program(options, directory) : command_program(options, folder);
-  wait_until_idle();
-  save_snapshot(client_, kSnapshot);
   check_conditions(client_, options);
 }
 
+void Runner::set_up() {
+  run_setup(client_, options_, environment_, folder_);
+  setup_programs_.note(directory());
+  wait_until_idle();
+  save_snapshot(client_, kSnapshot);
+}
+
 void Runner::run(const RunPlan& plan, Run& run) {
+  if (!setup_programs_.stop_others(directory())) {
+    reset_to_snapshot(client_, kSnapshotBeforeSetup);
+    set_up();
+    start_.reset();
+  }
+  const std::int64_t reset_at = client_.clock().wall_time().count();
   reset_to_snapshot(client_, kSnapshot);
+  setup_programs_.wait_until_started(client_, reset_at);
   if (!start_)
     start_ = end_state_of(evidence_now(client_)->state, read_computer_records(directory()));
   if (plan.delay.count() != 0) client_.clock().sleep(plan.delay);

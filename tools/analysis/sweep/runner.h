@@ -7,6 +7,7 @@
 #include <stop_token>
 #include <vector>
 
+#include "tools/analysis/sweep/driver/setup_programs.h"
 #include "tools/analysis/sweep/driver/time_limit.h"
 #include "tools/analysis/sweep/driver/timed_faults.h"
 #include "tools/analysis/sweep/faults/cases.h"
@@ -44,6 +45,7 @@ class Runner {
   bool has_cluster() const { return client_.directory().supervised().has_value(); }
 
  private:
+  void set_up();
   void execute(const RunPlan& plan, bool keeps_files, Run& run);
   std::uint64_t newest_event();
   std::string wait_until_idle();
@@ -54,6 +56,7 @@ class Runner {
   Client client_;
   Environment environment_;
   std::unique_ptr<Program> program_;
+  SetupPrograms setup_programs_;
   std::optional<EndState> start_;  // It is the same after every reset.
 };
 

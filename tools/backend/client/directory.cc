@@ -5,6 +5,8 @@
 #include <sstream>
 
 #include <boost/json/serialize.hpp>
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 
 #include "cluster/base/incarnation.h"
@@ -227,6 +229,13 @@ std::optional<RunningProcesses> ClusterDirectory::supervised() const {
   std::optional<RunningProcesses> running = processes();
   if (running && !is_alive(running->supervisor)) return std::nullopt;
   return running;
+}
+
+bool ClusterDirectory::runs_in_other_namespace() const {
+  const std::optional<RunningProcesses> running = processes();
+  if (!running || !is_hidden(running->supervisor)) return false;
+  const FileDescriptor lock(::open(lock_file().c_str(), O_RDONLY | O_CLOEXEC));
+  return lock.get() >= 0 && ::flock(lock.get(), LOCK_SH | LOCK_NB) != 0;
 }
 
 void ClusterDirectory::require_same_formats() const {

@@ -138,6 +138,8 @@ class ClusterDirectory {
   void write_processes(const RunningProcesses& processes) const;
   // The same, if the supervisor is alive.
   std::optional<RunningProcesses> supervised() const;
+  // Returns true if the cluster runs where this process cannot see its processes.
+  bool runs_in_other_namespace() const;
   // Throws a Failure if the cluster is running under a release with other formats. Such a cluster
   // can only be stopped, so a Client and every other command to the supervisor call this first.
   void require_same_formats() const;

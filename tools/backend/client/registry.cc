@@ -8,6 +8,7 @@
 #include <pwd.h>
 #include <unistd.h>
 
+#include "tools/backend/client/directory.h"
 #include "tools/base/errors.h"
 #include "tools/check/wording.h"
 
@@ -63,13 +64,16 @@ std::vector<RunningCluster> Registry::running() const {
   for (const fs::directory_entry& file : fs::directory_iterator(directory_, error)) {
     if (file.path().extension() != ".json") continue;
     const std::optional<json::object> object = parse_object(read_file(file.path()).value_or(""));
-    if (!object || !is_alive(mark_from_json(object_in(*object, "supervisor"_opt)))) {
+    const ProcessMark supervisor =
+        object ? mark_from_json(object_in(*object, "supervisor"_opt)) : ProcessMark();
+    if (!is_alive(supervisor) &&
+        !(is_hidden(supervisor) && ClusterDirectory(text_in(*object, "directory")).runs_in_other_namespace())) {
       remove_file(file.path());
       continue;
     }
     found.push_back({text_in(*object, "name"), text_in(*object, "directory"),
                      static_cast<std::uint32_t>(number_in(*object, "nodes")),
-                     mark_from_json(object_in(*object, "supervisor"))});
+                     supervisor});
   }
   std::sort(found.begin(), found.end(), [](const RunningCluster& a, const RunningCluster& b) {
     return std::tie(a.name, a.directory) < std::tie(b.name, b.directory);

@@ -8,6 +8,7 @@
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/computer_records.h"
+#include "tools/backend/keeper_signals.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/backend/operations/recovery.h"
 #include "tools/backend/operations/rest.h"
@@ -95,6 +96,7 @@ class Resetting {
   // the third one finds the core groups back on the first node.
   bool reset_database() {
     constexpr int kUsualSteps = 3;
+    tell_keepers(client_.directory(), KeeperNews::kOrderlyEnd);
     for (int number = 0; number < kUsualSteps; ++number) {
       const json::value step = client_.write("POST", "/v1/database/reset");
       for (const json::value& node : step.at("nodes").as_array()) nodes_.insert(plain(node));

@@ -1,11 +1,6 @@
-# Runs the user's own programs: in a VM, and for the fault sweep.
-add_library(guest_program STATIC
+# Runs the user's own programs, so that none of their processes is left behind.
+add_library(process_tree STATIC
   blocked_call.cc
   host_capabilities.cc
-  keeper.cc
-  namespaces.cc
-  process_tree.cc
-  program_folder.cc
-  tree_pause.cc
-  vm_feed.cc)
-target_link_libraries(guest_program PUBLIC launcher)
+  process_tree.cc)
+target_link_libraries(process_tree PUBLIC launcher)

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <charconv>
 #include <csignal>
+#include <cstdio>
 #include <cstdlib>
 #include <iostream>
 #include <sstream>
@@ -19,7 +20,6 @@
 #include "node/base/system_calls.h"
 #include "storage/posix_file.h"
 #include "tools/backend/program/host_capabilities.h"
-#include "tools/backend/program/namespaces.h"
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
@@ -28,16 +28,12 @@
 namespace failsim::cli {
 namespace {
 
-constexpr int kExitCannotRun = 126;
 constexpr int kExitBySignal = 128;
-// It asks a guard to send SIGTERM to its program.
-constexpr int kTerminateProgram = SIGUSR1;
 
 sigset_t guard_signals() {
   sigset_t signals;
   sigemptyset(&signals);
-  for (const int signal : {SIGCHLD, SIGINT, SIGTERM, kTerminateProgram})
-    sigaddset(&signals, signal);
+  for (const int signal : {SIGCHLD, SIGINT, SIGTERM}) sigaddset(&signals, signal);
   // Linux queues a blocked signal even if it is ignored, as SIGHUP is under nohup.
   struct sigaction hangup = {};
   ::sigaction(SIGHUP, nullptr, &hangup);
@@ -45,17 +41,23 @@ sigset_t guard_signals() {
   return signals;
 }
 
-int exit_code_in(int status) {
-  return WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
-}
-
 void set_signal_mask(const sigset_t& signals) {
   ::sigprocmask(SIG_SETMASK, &signals, nullptr);
 }
 
 // The guard of a program is forked from a process with threads, so it must not allocate memory.
-// Returns false if the kernel does not list children.
-bool kill_children() {
+bool is_detached(pid_t process) {
+  std::array<char, 32> text = {};
+  std::snprintf(text.data(), text.size(), "/proc/%d/comm", process);
+  const FileDescriptor file(::open(text.data(), O_RDONLY | O_CLOEXEC));
+  const ssize_t got = ::read(file.get(), text.data(), text.size());
+  return got == sizeof kDetachedName &&
+         std::string_view(text.data(), sizeof kDetachedName - 1) == kDetachedName;
+}
+
+// Returns false if there was none to kill.
+bool kill_children(Detached detached) {
+  bool has_killed = false;
   std::array<char, 16384> list;
   const FileDescriptor file(::open("/proc/thread-self/children", O_RDONLY | O_CLOEXEC));
   const ssize_t got = ::read(file.get(), list.data(), list.size());
@@ -63,9 +65,12 @@ bool kill_children() {
   for (const char* at = list.data(); at < end;) {
     pid_t child = 0;
     at = std::from_chars(at, end, child).ptr;
-    if (at++ < end && child > 0) ::kill(child, SIGKILL);  // A number at the very end is incomplete.
+    if (at++ == end || child <= 0) continue;  // A number at the very end is incomplete.
+    if (detached == Detached::kSpared && is_detached(child)) continue;
+    ::kill(child, SIGKILL);
+    has_killed = true;
   }
-  return got >= 0;
+  return has_killed;
 }
 
 // Passes the signal on, and gives the child a minute to exit. A later signal ends the wait.
@@ -85,7 +90,7 @@ void let_child_finish(pid_t child, int signal) {
   }
 }
 
-enum class Guarded : std::uint8_t { kProgram, kGuard, kOwnProcess };
+enum class Guarded : std::uint8_t { kProgram, kOwnProcess };
 
 // Returns the exit status of the child, or that of the signal which interrupted the wait.
 int guard(pid_t child, Guarded guarded) {
@@ -93,9 +98,7 @@ int guard(pid_t child, Guarded guarded) {
   std::optional<int> result;
   while (!result) {
     const int signal = ::sigwaitinfo(&signals, nullptr);
-    if (signal == kTerminateProgram) {
-      ::kill(child, guarded == Guarded::kGuard ? signal : SIGTERM);
-    } else if (signal > 0 && signal != SIGCHLD) {
+    if (signal > 0 && signal != SIGCHLD) {
       result = kExitBySignal + signal;
       if (guarded == Guarded::kOwnProcess) let_child_finish(child, signal);
       ::kill(child, SIGKILL);
@@ -105,8 +108,7 @@ int guard(pid_t child, Guarded guarded) {
       if (ended == child) result = exit_code_in(status);
     }
   }
-  while (kill_children() && ::waitpid(-1, nullptr, 0) > 0) {
-  }
+  kill_descendants(guarded == Guarded::kProgram ? Detached::kSpared : Detached::kKilled);
   return *result;
 }
 
@@ -132,35 +134,19 @@ pid_t fork_with_death_signal(int signal) {
                                                                      : kExitCannotRun);
 }
 
-// Returns only in the child.
-void fork_and_guard(Guarded guarded) {
-  const pid_t child = ::fork();
-  if (child != 0) ::_exit(child < 0 ? kExitCannotRun : guard(child, guarded));
-}
-
 // The end of `output` tells the parent that the guard has exited.
-[[noreturn]] void guard_program(char* const* words, char* const* environment, const Guarding& how,
-                                int output, pid_t parent) {
-  constexpr std::string_view kNoNamespace = "The program's namespaces cannot be created.\n";
+[[noreturn]] void guard_program(char* const* words, char* const* environment, int input, int output,
+                                pid_t parent) {
   ::setsid();
-  if (!how.shares_output) {
-    ::dup2(output, STDOUT_FILENO);
-    ::dup2(output, STDERR_FILENO);
-  }
-  ::dup2(how.input < 0 ? ::open("/dev/null", O_RDONLY) : how.input, STDIN_FILENO);
-  for_each_descriptor(STDERR_FILENO + 1, [&](int descriptor) {
-    if (descriptor != output && descriptor != how.held) ::close(descriptor);
-  });
-  if (how.has_namespaces && !unshare_processes()) exit_without_running(kNoNamespace);
+  ::dup2(output, STDOUT_FILENO);
+  ::dup2(output, STDERR_FILENO);
+  ::dup2(input < 0 ? ::open("/dev/null", O_RDONLY) : input, STDIN_FILENO);
+  close_descriptors_from(STDERR_FILENO + 1);
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::_exit(kExitCannotRun);
-  if (how.has_namespaces) {
-    fork_and_guard(Guarded::kGuard);
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (!mount_own_proc()) exit_without_running(kNoNamespace);
-  }
-  fork_and_guard(Guarded::kProgram);
+  if (const pid_t child = ::fork())
+    ::_exit(child < 0 ? kExitCannotRun : guard(child, Guarded::kProgram));
   ::setpgid(0, 0);  // `kill 0` in a script must not reach the guard.
   if (!drop_host_capabilities())
     exit_without_running(
@@ -168,6 +154,13 @@ void fork_and_guard(Guarded guarded) {
   execute(words, environment, Lookup::kAsInShell);
   exit_without_running("The program or its interpreter cannot be started.\n");
 }
+
+bool is_executable(const fs::path& file) {
+  std::error_code absent;
+  return fs::is_regular_file(file, absent) && ::access(file.c_str(), X_OK) == 0;
+}
+
+}  // namespace
 
 std::vector<std::string> variables_with(const Environment& changes) {
   std::vector<std::string> variables;
@@ -181,12 +174,14 @@ std::vector<std::string> variables_with(const Environment& changes) {
   return variables;
 }
 
-bool is_executable(const fs::path& file) {
-  std::error_code absent;
-  return fs::is_regular_file(file, absent) && ::access(file.c_str(), X_OK) == 0;
+int exit_code_in(int status) {
+  return WIFEXITED(status) ? WEXITSTATUS(status) : kExitBySignal + WTERMSIG(status);
 }
 
-}  // namespace
+void kill_descendants(Detached detached) {
+  while (kill_children(detached) && ::waitpid(-1, nullptr, __WALL) > 0) {
+  }
+}
 
 std::optional<fs::path> find_program(const std::string& program) {
   if (program.find('/') != std::string::npos) {
@@ -218,7 +213,7 @@ void check_program(const std::string& program) {
 }
 
 GuardedProgram::GuardedProgram(std::vector<std::string> words, const Environment& changes,
-                               const Guarding& how) {
+                               int input) {
   std::vector<std::string> variables = variables_with(changes);
   const std::vector<char*> arguments = pointers_to(words);
   const std::vector<char*> environment = pointers_to(variables);
@@ -233,7 +228,8 @@ GuardedProgram::GuardedProgram(std::vector<std::string> words, const Environment
   sigset_t before;
   ::pthread_sigmask(SIG_BLOCK, &signals, &before);
   guard_ = ::fork();
-  if (guard_ == 0) guard_program(arguments.data(), environment.data(), how, written.get(), parent);
+  if (guard_ == 0)
+    guard_program(arguments.data(), environment.data(), input, written.get(), parent);
   set_signal_mask(before);
   if (guard_ < 0) fail_errno("Starting " + words.front() + " failed", "Check the process limit.");
 }
@@ -243,10 +239,6 @@ std::optional<int> GuardedProgram::read(std::string& text) {
   const ssize_t got = ::read(output_.get(), buffer.data(), buffer.size());
   if (got > 0) text.append(buffer.data(), static_cast<std::size_t>(got));
   return got == 0 ? std::optional(wait()) : std::nullopt;
-}
-
-void GuardedProgram::terminate() const {
-  if (guard_ > 0) ::kill(guard_, kTerminateProgram);
 }
 
 std::string GuardedProgram::kill() {

@@ -2,8 +2,7 @@
 //
 // A guard process is the subreaper of the program (PR_SET_CHILD_SUBREAPER), so orphans become its
 // children. When the program exits or the guard is signalled, the guard kills all its children
-// until it has none. In a PID namespace, a second guard is process 1, so that the processes end
-// even if both guards are killed.
+// until it has none.
 #pragma once
 
 #include <filesystem>
@@ -27,20 +26,24 @@ std::optional<std::filesystem::path> find_program(const std::string& program);
 // Throws a usage error unless there is such a file.
 void check_program(const std::string& program);
 
-struct Guarding {
-  int input = -1;  // Without this descriptor, the standard input is empty.
-  bool shares_output =
-      false;  // The program prints where this process does, and read() gets nothing.
-  bool has_namespaces = false;  // See namespaces.h.
-  int held = -1;                // The guard keeps this descriptor until the last process has ended.
-};
+// Returns the environment of this process with the changes, as NAME=VALUE.
+std::vector<std::string> variables_with(const Environment& changes);
+
+inline constexpr int kExitCannotRun = 126;
+// `status` is that of waitpid(). A signal counts as 128 plus its number.
+int exit_code_in(int status);
+// A process with this name belongs to the cluster, so the guard of a program leaves it running.
+inline constexpr char kDetachedName[] = "failsim-guest";
+enum class Detached : bool { kKilled, kSpared };
+// Kills and reaps the children of this thread until it has none. The process must be a subreaper.
+void kill_descendants(Detached detached = Detached::kKilled);
 
 // Runs a program, and kills it when the object is destroyed or the creating thread ends. The
-// program lacks the capabilities to restart the computer and to set its clock.
+// program lacks the capabilities to restart the computer and to set its clock. Without the
+// descriptor `input`, its standard input is empty.
 class GuardedProgram {
  public:
-  GuardedProgram(std::vector<std::string> words, const Environment& changes,
-                 const Guarding& how = {});
+  GuardedProgram(std::vector<std::string> words, const Environment& changes, int input = -1);
   ~GuardedProgram() { kill(); }
   GuardedProgram(const GuardedProgram&) = delete;
   GuardedProgram& operator=(const GuardedProgram&) = delete;
@@ -50,8 +53,6 @@ class GuardedProgram {
   int output() const { return output_.get(); }
   // Appends the available output, and returns the exit code once the program has ended.
   std::optional<int> read(std::string& text);
-  // Sends SIGTERM to the first process of the program.
-  void terminate() const;
   // Returns the unread output when all processes of the program have ended.
   std::string kill();
 

@@ -127,6 +127,10 @@ Result<FaultActions::Undo> FaultActions::begin(const Order& order, const Hit& hi
       return fail_step(HostStep::kKeepPage, hit);
     case Effect::kCrashGuest:
       return crash_guests(hit);
+    case Effect::kCrashAtSync:
+      return Error{Code::kInvalidState,
+                   "The fault crash-at-sync needs a guest program, which a simulation cannot run.",
+                   "Start a cluster of real processes: failsim up --detach"};
     case Effect::kDirtyRate:
       return dirty_guests(order, hit);
     case Effect::kArm:

@@ -13,4 +13,4 @@ add_library(virtual_backend STATIC
   simulated_node.cc
   virtual_backend.cc
   virtual_clock.cc)
-target_link_libraries(virtual_backend PUBLIC guest_program launcher sim dashboard)
+target_link_libraries(virtual_backend PUBLIC process_tree launcher sim dashboard)

@@ -3,17 +3,15 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
-#include "tools/backend/program/keeper.h"
-#include "tools/backend/program/program_folder.h"
 #include "tools/cli/verb.h"
+#include "tools/guest/guest_program.h"
+#include "tools/guest/program_folder.h"
 
 namespace failsim::cli {
 namespace {
 
-constexpr const char* kProgramLimits =
-    "Unsynced writes survive a failover, so a pass says nothing about fsync. The program's memory "
-    "is not what a migration copies, its clock does not lag, and faults between nodes do not cut "
-    "its traffic";
+using guest::ProgramFolder;
+using guest::require_guest_programs;
 
 ProgramFolder program_folder_in(Context& context, const Arguments& arguments) {
   require_guest_programs(context.directory());
@@ -25,18 +23,21 @@ int run_in_guest(Context& context, const Arguments& arguments) {
     fail_usage("`failsim guest run` needs a command after `--`.",
                "Write it like: failsim guest run db -- redis-server --bind '{address}'");
   }
-  const GuestProgramOptions options{
-      arguments.text("NAME"), arguments.all(kCommandArgument),
-      [&context](const std::string& text) { context.output().message(text); }};
-  if (!arguments.flag("--detach")) return run_guest_program(context.client(), options);
-  detach_guest_program(context.client(), options);
+  guest::ProgramOptions options{
+      .vm = arguments.text("NAME"),
+      .command = arguments.all(kCommandArgument),
+      .is_signals_only = arguments.flag("--signals-only"),
+      .say = [&context](const std::string& text) { context.output().message(text); }};
+  for (const std::string& folder : arguments.all("--share")) options.shares.emplace_back(folder);
+  if (arguments.given("--disk-seed"))
+    options.disk_seed = arguments.count("--disk-seed", 0, UINT64_MAX);
+  if (!arguments.flag("--detach")) return guest::run_program(context.client(), options);
+  guest::detach_program(context.client(), options);
   const ProgramFolder folder = program_folder_in(context, arguments);
   if (context.json())
     context.output().data(
         json::object{{"vm", folder.vm()}, {"address", folder.address(context.client())}});
-  context.output().message(
-      "Its unsynced writes will survive a failover. See its output with: failsim guest logs " +
-      shell_word(folder.vm()));
+  context.output().message("See its output with: failsim guest logs " + shell_word(folder.vm()));
   return 0;
 }
 
@@ -78,7 +79,7 @@ int print_guest_logs(Context& context, const Arguments& arguments) {
 int stop_in_guest(Context& context, const Arguments& arguments) {
   require_guest_programs(context.directory());
   const std::string vm = arguments.text("NAME");
-  const bool was_running = stop_guest_program(context.client(), vm);
+  const bool was_running = guest::stop_program(context.client(), vm);
   if (context.json()) {
     context.output().data(json::object{{"vm", vm}, {"stopped", was_running}});
   } else {
@@ -97,11 +98,19 @@ std::vector<Verb> program_verbs() {
        "Run your own program in a VM, so that it stops, continues and dies with the guest",
        {name,
         repeated_positional(kCommandArgument,
-                            std::string("After `--`: the program and its arguments, in which "
-                                        "{address} stands for the VM's loopback address. ") +
-                                kProgramLimits),
-        flag("-d,--detach",
-             "Leave the program running in the background, until the cluster stops")},
+                            "After `--`: the program and its arguments, in which {address} stands "
+                            "for the VM's loopback address. A crash of the VM undoes what the "
+                            "program has written to your files and not synced"),
+        flag("-d,--detach", "Leave the program running in the background, until the cluster stops"),
+        repeated_option("--share", "DIR",
+                        "Keep this folder off the VM's disk, so that no crash changes it; may be "
+                        "repeated"),
+        option("--disk-seed", "N",
+               "Let a crash tear the unsynced writes, and lose names until their "
+               "directory is synced. The same seed and writes give the same result"),
+        flag("--signals-only",
+             "Give the VM no disk of its own, for a machine that cannot provide one. No crash then "
+             "ends in an all-clear")},
        "  failsim guest run db --detach -- redis-server --bind '{address}'\n"
        "  failsim guest run web -- python3 -m http.server --bind '{address}'\n",
        run_in_guest},

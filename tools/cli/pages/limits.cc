@@ -21,13 +21,15 @@
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/cluster_input.h"
 #include "tools/backend/cluster_file/csv_records.h"
-#include "tools/backend/program/program_folder.h"
+#include "tools/guest/disk/undo_log.h"
+#include "tools/guest/program_folder.h"
 #include "tools/scenario/scenario.h"
 
 namespace failsim::cli {
 namespace {
 
 constexpr const char* kRefused = "refused";
+constexpr const char* kOldestDurable = "the oldest changes become durable";
 constexpr const char* kOldestDiscarded = "the oldest are discarded";
 
 std::string duration(Duration time) {
@@ -73,9 +75,18 @@ std::vector<Limit> limits() {
       {"a size", show_size(kMaximumSize), kRefused},
       {"a duration", duration(kMaximumDuration), kRefused},
       {"streams of a migration", std::to_string(kStreamsMax), kRefused},
-      {"VMs with a loopback address for a program", std::to_string(kMostGuestAddresses), kRefused},
-      {"output of a detached guest program", show_size(kMostProgramLogBytes),
+      {"VMs with a loopback address for a program", std::to_string(guest::kMostGuestAddresses),
+       kRefused},
+      {"output of a detached guest program", show_size(guest::kMostProgramLogBytes),
        "the older half is discarded"},
+      {"memory that undoes the unsynced writes of a guest program",
+       show_size(guest::kMostUndoBytes), kOldestDurable},
+      {"files and directories with unsynced changes of a guest program",
+       std::to_string(guest::kMostUnsyncedFiles), kOldestDurable},
+      {"unsynced changes of names by a guest program", std::to_string(guest::kMostUnsyncedNames),
+       kOldestDurable},
+      {"files that the account names for a crash", std::to_string(DiskLoss::kMostNamed),
+       "the others are counted"},
       {"retained starts of a guest program", std::to_string(ProgramStatus::kRunsKept),
        kOldestDiscarded},
       {"duration of a fault", duration(fault::kMaximumLease), kRefused},

@@ -12,6 +12,7 @@ struct Options {
   std::uint64_t seed = 1;              // of what is drawn at random
   std::optional<std::uint32_t> count;  // how often, instead of what the bench says
   bool is_short = false;               // what says enough in a minute
+  std::string lazyfs;                  // the path of that peer's program, or empty
 };
 
 void bench_migration(const Options& options, Report& report);
@@ -30,6 +31,7 @@ void bench_dashboard(const Options& options, Report& report);
 void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
 void bench_programs(const Options& options, Report& report);
+void bench_disk(const Options& options, Report& report);
 void bench_busy_programs(const Options& options, Report& report);
 void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);

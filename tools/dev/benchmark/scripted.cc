@@ -9,6 +9,8 @@
 namespace failsim::bench {
 namespace {
 
+constexpr const char* kProgramsRunner = FAILSIM_SOURCE_DIR "/tests/programs/run";
+
 void report_figures(const std::vector<std::string>& command, Report& report) {
   const CommandResult result = run_command(command);
   report.expect(result.exit == 0, "the measurement comes to its end: " + result.errors);
@@ -17,10 +19,17 @@ void report_figures(const std::vector<std::string>& command, Report& report) {
     const boost::json::object row = cli::parse_object(line).value();
     const std::string metric = cli::text_in(row, "metric");
     const auto value = row.at("value").to_number<double>();
-    std::optional<Peer> limit;
-    if (row.contains("most")) limit = Peer{"limit", row.at("most").to_number<double>()};
-    report.add(cli::text_in(row, "of"), metric, value, cli::text_in(row, "unit"), limit);
-    report.expect(!limit || value <= limit->value, metric + " keeps its limit");
+    std::optional<Peer> peer;
+    if (row.contains("most")) peer = Peer{"limit", row.at("most").to_number<double>()};
+    if (row.contains("peer"))
+      peer = Peer{cli::text_in(row, "peer"), row.at("peer_value").to_number<double>()};
+    const std::string of = cli::text_in(row, "of");
+    report.add(of, metric, value, cli::text_in(row, "unit"), peer);
+    if (row.contains("most")) report.expect(value <= peer->value, metric + " keeps its limit");
+    if (row.contains("least_ratio")) {
+      report.expect(value >= peer->value * row.at("least_ratio").to_number<double>(),
+                    (of + ": ").append(metric).append(" reaches its ratio to ").append(peer->name));
+    }
   }
 }
 
@@ -45,14 +54,16 @@ void bench_winrm(const Options& options, Report& report) {
 }
 
 void bench_programs(const Options&, Report& report) {
-  const std::string runner = FAILSIM_SOURCE_DIR "/tests/programs/run";
-  report_figures({runner, beside("failsim"), "--measure"}, report);
+  report_figures({kProgramsRunner, beside("failsim"), "--measure", "programs"}, report);
+}
+
+void bench_disk(const Options& options, Report& report) {
+  report_figures({kProgramsRunner, beside("failsim"), "--measure", "disk", options.lazyfs}, report);
 }
 
 void bench_busy_programs(const Options& options, Report& report) {
   const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
-  const std::string runner = FAILSIM_SOURCE_DIR "/tests/programs/run";
-  report_figures({runner, beside("failsim"), "--measure", std::to_string(minutes)}, report);
+  report_figures({kProgramsRunner, beside("failsim"), "--measure", "programs", std::to_string(minutes)}, report);
 }
 
 }  // namespace failsim::bench

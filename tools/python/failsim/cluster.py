@@ -131,12 +131,19 @@ class Cluster:
             line += f" for={LONGEST_FAULT}"
         return Fault(self, self.ask("/v1/faults", {"order": line})["id"])
 
-    def guest(self, vm: str, command: Sequence[Word]) -> Guest:
-        """Runs a program in an existing VM. "{address}" in the command stands for the VM's loopback address."""
+    def guest(self, vm: str, command: Sequence[Word], *, share: Sequence[Word] = (), disk_seed: int | None = None,
+              signals_only: bool = False) -> Guest:
+        """Runs a program in an existing VM. "{address}" in the command stands for the VM's loopback address.
+
+        The keywords are the options of `failsim guest run`.
+        """
         __tracebackhide__ = True
         if isinstance(command, str):
             raise TypeError('The command must be a list of words, such as ["redis-server", "--bind", "{address}"].')
-        started = self.failsim("guest", "run", vm, "--detach", "--", *command)
+        options = [word for folder in ([share] if isinstance(share, (str, os.PathLike)) else share) for word in ("--share", folder)]
+        options += [] if disk_seed is None else ["--disk-seed", disk_seed]
+        options += ["--signals-only"] if signals_only else []
+        started = self.failsim("guest", "run", vm, "--detach", *options, "--", *command)
         self.guests.append(Guest(self, started["vm"], started["address"]))
         return self.guests[-1]
 

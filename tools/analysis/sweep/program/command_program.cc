@@ -42,7 +42,7 @@ class RunningCommand : public RunningCopy {
   RunningCommand(const std::vector<std::string>& words, const Environment& environment,
                  std::optional<PromptPipe> prompts)
       : prompts_(std::move(prompts)),
-        program_(words, environment, {.input = prompts_ ? prompts_->input() : -1}) {}
+        program_(words, environment, prompts_ ? prompts_->input() : -1) {}
 
   pid_t root() const override { return program_.guard(); }
   std::vector<int> descriptors() const override { return {program_.output()}; }

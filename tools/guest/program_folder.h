@@ -14,7 +14,7 @@
 #include "storage/posix_file.h"
 #include "tools/backend/client/client.h"
 
-namespace failsim::cli {
+namespace failsim::cli::guest {
 
 inline constexpr std::uint64_t kMostGuestAddresses = 254;
 // The log keeps at least half of this.
@@ -57,4 +57,4 @@ class ProgramFolder {
   std::string vm_;
 };
 
-}  // namespace failsim::cli
+}  // namespace failsim::cli::guest

@@ -1,4 +1,4 @@
-#include "tools/backend/program/program_folder.h"
+#include "tools/guest/program_folder.h"
 
 #include <algorithm>
 #include <set>
@@ -13,11 +13,11 @@
 #include "node/incident/evidence_json.h"
 #include "node/journal/program_files.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/keeper_signals.h"
 
-namespace failsim::cli {
+namespace failsim::cli::guest {
 namespace {
 
-constexpr const char* kKeeperFile = "keeper.json";
 constexpr const char* kProgramLog = "output.log";
 constexpr const char* kOlderProgramLog = "output.log.older";
 constexpr std::chrono::seconds kOldTreeLimit{10};
@@ -70,7 +70,7 @@ void require_guest_programs(const ClusterDirectory& directory) {
   if (description && description->is_virtual) {
     fail(Code::kInvalidState,
          "A virtual cluster cannot run a program in a VM, because the program needs real time.",
-         "Start a cluster of real processes: failsim up --detach");
+         "Use real processes, as `failsim up --detach` and `failsim run --on processes` do.");
   }
   const std::optional<RunningProcesses> running = directory.supervised();
   for (const RunningChild& child : running ? running->children : std::vector<RunningChild>()) {
@@ -148,10 +148,7 @@ std::string ProgramFolder::address(Client& client) const {
 }
 
 std::optional<ProcessMark> ProgramFolder::keeper() const {
-  const std::optional<json::object> noted =
-      parse_object(read_file(path_ / kKeeperFile).value_or(""));
-  if (!noted || !is_alive(mark_from_json(*noted))) return std::nullopt;
-  return mark_from_json(*noted);
+  return keeper_in(path_);
 }
 
 bool ProgramFolder::wait_until_free(std::chrono::milliseconds limit) const {
@@ -203,4 +200,4 @@ void ProgramFolder::append_to_log(std::string_view text) const {
     fail(*error);
 }
 
-}  // namespace failsim::cli
+}  // namespace failsim::cli::guest

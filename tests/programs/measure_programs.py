@@ -1,8 +1,9 @@
-"""measure.py [MINUTES]: prints a line of JSON for each figure of `tools/bench programs`.
+"""measure_programs.py [MINUTES]: prints a line of JSON for each figure of `tools/bench programs`.
 
 With MINUTES, it only counts how often a program is stopped beside two busy loops.
 """
-import json
+import contextlib
+import os
 import socket
 import statistics
 import subprocess
@@ -10,18 +11,16 @@ import sys
 import tempfile
 import threading
 import time
+from pathlib import Path
 
 from failsim import Cluster
+from figures import report
 from service import PORT
 from witness import SETTINGS, Service, echoes, until
 
 TOLERANCE_MS = 100
 WAIT_THRESHOLD_MS = 2000
 MIGRATIONS = 41
-
-
-def report(of, metric, value, unit, most=None):
-    print(json.dumps({"of": of, "metric": metric, "value": value, "unit": unit} | ({} if most is None else {"most": most})), flush=True)
 
 
 class Client:
@@ -137,6 +136,30 @@ def measure_redis(cluster):
     report("Redis in a VM", "throughput", statistics.median(in_vm), "requests/s")
 
 
+def measure_idle_programs(cluster):
+    """Counts the keepers, and what the nodes use more than without the programs."""
+    def cores():
+        before = ticks_of_failsim(cluster)
+        time.sleep(10)
+        return (ticks_of_failsim(cluster) - before) / os.sysconf("SC_CLK_TCK") / 10
+
+    names = [f"idle{number}" for number in range(100)]
+    cluster.failsim("vm", "create", *names, "--modelled", "--memory", "16MiB", "--start")
+    without = cores()
+    for name in names:
+        cluster.guest(name, ["sleep", "999"])
+    report("100 idle programs", "processor", round(cores() - without, 3), "cores", 0.1)
+
+
+def ticks_of_failsim(cluster):
+    ticks = 0
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            if os.fsencode(cluster.directory) in (process / "cmdline").read_bytes():
+                ticks += sum(map(int, (process / "stat").read_text().rpartition(") ")[2].split()[11:13]))
+    return ticks
+
+
 def measure_busy_machine(cluster, minutes):
     with cluster.guest("db", Service().command) as db:
         loops = [subprocess.Popen(["sh", "-c", "while :; do :; done"]) for _ in range(2)]
@@ -164,6 +187,7 @@ def main():
             measure_migrations(cluster, client)
             measure_rows(cluster, client)
             client.is_done = True
+        measure_idle_programs(cluster)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,191 @@
+#include "tools/guest/init.h"
+
+#include <csignal>
+#include <cstring>
+#include <ctime>
+#include <fstream>
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mount.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "node/base/system_calls.h"
+#include "tools/backend/program/host_capabilities.h"
+#include "tools/base/spawn.h"
+#include "tools/guest/channel.h"
+#include "tools/guest/disk/vm_root.h"
+#include "tools/guest/kernel.h"
+#include "tools/guest/trapped_calls.h"
+
+namespace failsim::cli::guest {
+namespace {
+
+// ---- The builder --------------------------------------------------------------------------------
+
+void enter_mount_namespace() {
+  if (::unshare(CLONE_NEWNS) != 0) {
+    const std::string user = std::to_string(::geteuid());
+    const std::string group = std::to_string(::getegid());
+    must(::unshare(CLONE_NEWUSER | CLONE_NEWNS), "Creating a user namespace");
+    write_setting("/proc/self/setgroups", "deny");
+    write_setting("/proc/self/uid_map", user + " " + user + " 1");
+    write_setting("/proc/self/gid_map", group + " " + group + " 1");
+  }
+  // Otherwise, the mounts of the VM could appear on the whole machine.
+  must(::mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr), "Isolating the mounts");
+}
+
+bool has_only_one_user() {
+  std::ifstream map("/proc/self/uid_map");
+  std::uint64_t users = 0;
+  for (std::uint64_t inside = 0, outside = 0, count = 0; map >> inside >> outside >> count;)
+    users += count;
+  return users == 1;
+}
+
+// Setting the clocks needs CAP_SYS_TIME, which even root lacks in a sweep or a container. So a
+// child creates the time namespace, in a user namespace of its own.
+void restart_clocks(Duration uptime) {
+  std::string offsets;
+  for (const clockid_t clock : {CLOCK_MONOTONIC, CLOCK_BOOTTIME}) {
+    timespec now = {};
+    ::clock_gettime(clock, &now);
+    offsets +=
+        std::to_string(clock) + " " + std::to_string(uptime / kSecond + 1 - now.tv_sec) + " 0\n";
+  }
+  const FileDescriptor clocks = descriptor_from_child([&offsets] {
+    must(::unshare(CLONE_NEWUSER | kNewTime), "Creating a time namespace");
+    write_setting("/proc/self/timens_offsets", offsets);
+    return FileDescriptor(::open("/proc/self/ns/time_for_children", O_RDONLY));
+  });
+  must(::setns(clocks.get(), kNewTime), "Entering the time namespace");
+}
+
+// ---- Init ---------------------------------------------------------------------------------------
+
+// Programs put their process number into temporary names, and all VMs share the files. Reversing
+// the bits puts the first VMs far apart.
+void choose_process_numbers(std::uint8_t vm_number) {
+  std::uint64_t most = 0;
+  std::ifstream("/proc/sys/kernel/pid_max") >> most;
+  std::uint64_t reversed = 0;
+  for (int bit = 0; bit < 8; ++bit) reversed = reversed << 1 | (vm_number >> bit & 1U);
+  write_setting("/proc/sys/kernel/ns_last_pid", std::to_string(most / 256 * reversed + 1));
+}
+
+[[noreturn]] void become_program(const BootPlan& plan) {
+  ::setpgid(0, 0);  // `kill 0` in a script must not reach init.
+  if (plan.terminal >= 0) ::tcsetpgrp(plan.terminal, ::getpid());
+  ::setrlimit(RLIMIT_NOFILE, &plan.open_files);
+  execute(pointers_to(plan.command).data(), pointers_to(variables_with(plan.environment)).data(),
+          Lookup::kAsInShell);
+  const std::string message = "failsim: The program or its interpreter cannot be started: " +
+                              std::string(std::strerror(errno)) + ".\n";
+  ::_exit(::write(STDERR_FILENO, message.data(), message.size()) < 0 ? kExitFailed
+                                                                     : kExitCannotRun);
+}
+
+// A daemon's exit code counts if the process that has started it has succeeded.
+int wait_for_program(pid_t first, int channel) {
+  sigset_t children;
+  sigemptyset(&children);
+  sigaddset(&children, SIGCHLD);
+  const FileDescriptor exits(::signalfd(-1, &children, SFD_NONBLOCK));
+  std::optional<int> first_code;
+  int last_code = 0;
+  for (bool is_shutting_down = false; first_code.value_or(0) == 0 || is_shutting_down;) {
+    pollfd waiting[] = {{channel, POLLIN, 0}, {exits.get(), POLLIN, 0}};
+    ::poll(waiting, 2, -1);
+    if (waiting[0].revents != 0) {
+      if (!receive_message(channel)) break;
+      is_shutting_down = true;
+      continue;
+    }
+    signalfd_siginfo signal = {};
+    if (::read(exits.get(), &signal, sizeof signal) < 0) continue;
+    int status = 0;
+    pid_t ended = 0;
+    while ((ended = ::waitpid(-1, &status, WNOHANG | __WALL)) > 0) {
+      last_code = exit_code_in(status);
+      if (ended == first) first_code = last_code;
+    }
+    if (ended < 0) return first_code == 0 && !is_shutting_down ? last_code : first_code.value_or(0);
+  }
+  kill_descendants();
+  return first_code.value_or(0);
+}
+
+int run_init(const BootPlan& plan, std::optional<VmRoot> root, int channel) {
+  ::setsid();
+  ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+  if (plan.isolation == Isolation::kMachine) {
+    std::exchange(root, std::nullopt)->enter(plan.directory);
+    choose_process_numbers(plan.vm_number);
+  } else if (plan.isolation == Isolation::kProcesses) {
+    mount_processes("/proc");
+  }
+  if (!drop_host_capabilities()) must(-1, "Dropping privileges");
+  if (plan.isolation == Isolation::kMachine)
+    send_message(channel, boot_message::kTraps, trap_calls().get());
+  if (plan.terminal >= 0) must(::ioctl(plan.terminal, TIOCSCTTY, 0), "Attaching the terminal");
+  const pid_t first = must(::fork(), "Starting a process");
+  if (first == 0 && plan.command.empty()) ::_exit(0);
+  if (first == 0) become_program(plan);
+  send_message(channel, boot_message::kStarted);
+  return wait_for_program(first, channel);
+}
+
+int run_builder(const BootPlan& plan, int channel) {
+  sigset_t all;
+  sigfillset(&all);
+  ::sigprocmask(SIG_SETMASK, &all, nullptr);
+  for (int stream = 0; const int descriptor : plan.streams) {
+    if (descriptor >= 0) ::dup2(descriptor, stream);
+    ++stream;
+  }
+  for_each_descriptor(STDERR_FILENO + 1, [&](int descriptor) {
+    if (descriptor != channel && descriptor != plan.lock && descriptor != plan.terminal)
+      ::close(descriptor);
+  });
+  FileDescriptor disk;
+  if (plan.isolation != Isolation::kNone) {
+    const bool is_machine = plan.isolation == Isolation::kMachine;
+    enter_mount_namespace();
+    if (is_machine) restart_clocks(plan.uptime);
+    must(::unshare(CLONE_NEWPID | (is_machine ? CLONE_NEWIPC : 0)), "Creating a PID namespace");
+  }
+  // The disk has to be mounted here, so that its requests have the keeper's process numbers.
+  const bool has_one_user = has_only_one_user();
+  std::optional<VmRoot> root;
+  if (plan.isolation == Isolation::kMachine) disk = root.emplace(plan.shares).mount_disk();
+  const pid_t init = must(::fork(), "Starting a process");
+  if (init == 0) {
+    disk = FileDescriptor();  // If the keeper is killed, the kernel then fails every request.
+    return run_init(plan, std::move(root), channel);
+  }
+  send_message(channel, boot_message::kInit + std::to_string(init));
+  if (root)
+    send_message(channel, has_one_user ? boot_message::kOwnDisk : boot_message::kDisk, disk.get());
+  return 0;
+}
+
+}  // namespace
+
+void build_computer(const BootPlan& plan, int channel) {
+  try {
+    ::_exit(run_builder(plan, channel));
+  } catch (const Failure& failure) {
+    send_message(channel, boot_message::kFailed + failure.error.message);
+  } catch (const std::exception& error) {
+    send_message(channel, boot_message::kFailed + std::string(error.what()));
+  }
+  ::_exit(kExitCannotRun);
+}
+
+}  // namespace failsim::cli::guest

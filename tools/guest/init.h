@@ -1,0 +1,58 @@
+// The processes that a keeper forks to start a program: they build the VM's computer around it.
+//
+//   keeper -> builder   enters new namespaces, mounts the disk, forks init, and exits
+//             init      is process 1 of the VM: sets up its root, starts the program, reaps orphans
+//
+// Init exits with the program's code when the last process has ended. If the first process fails,
+// or the keeper closes the channel, init kills the others. The keeper must have no other thread
+// when it forks, and must be a subreaper, so that init becomes its child.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include <sys/resource.h>
+
+#include "cluster/base/time.h"
+#include "tools/backend/program/process_tree.h"
+
+namespace failsim::cli::guest {
+
+enum class Isolation : std::uint8_t {
+  kNone,
+  kProcesses,  // The program has a PID namespace, so that none of its processes can be left behind.
+  kMachine,    // It also has a disk and a clock.
+};
+
+struct BootPlan {
+  Isolation isolation = Isolation::kMachine;
+  std::vector<std::string> command = {};  // If it is empty, init only sets up the computer.
+  Environment environment = {};
+  std::filesystem::path directory = {};  // This is the program's working directory.
+  std::vector<std::filesystem::path> shares = {};
+  std::uint8_t vm_number = 0;
+  Duration uptime = 0;
+  std::array<int, 3> streams = {-1, -1, -1};  // With -1, the program inherits the keeper's.
+  int terminal = -1;
+  int lock = -1;  // Init keeps this descriptor until the last process has ended.
+  rlimit open_files = {};
+};
+
+// The builder and init send these on the channel.
+namespace boot_message {
+inline constexpr char kInit[] = "i";      // The ID of the process follows.
+inline constexpr char kDisk[] = "d";      // It carries /dev/fuse. Init then needs the server.
+inline constexpr char kOwnDisk[] = "o";   // It is like kDisk, in a namespace with only one user.
+inline constexpr char kTraps[] = "t";     // It carries the listener of trapped_calls.h.
+inline constexpr char kStarted[] = "s";   // The program has been forked.
+inline constexpr char kFailed[] = "f";    // The reason follows. It can replace any other message.
+inline constexpr char kShutdown[] = "q";  // The keeper sends it before it signals the program.
+}  // namespace boot_message
+
+// This is the builder.
+[[noreturn]] void build_computer(const BootPlan& plan, int channel);
+
+}  // namespace failsim::cli::guest
