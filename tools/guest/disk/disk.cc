@@ -19,6 +19,7 @@ namespace {
 constexpr std::chrono::milliseconds kAgingStep{250};
 // Timers and the keeper get their turn after so many requests.
 constexpr int kRequestsPerTurn = 256;
+constexpr std::chrono::microseconds kBusyWait{50};
 
 fuse_session* new_session(Mirror& mirror) {
   char name[] = "failsim";
@@ -57,12 +58,20 @@ Disk::~Disk() {
   std::free(buffer_.mem);
 }
 
+// Requests come in bursts, and waking a thread costs more than serving one.
 void Disk::serve() {
-  for (int count = 0; count < kRequestsPerTurn; ++count) {
+  auto last_request = std::chrono::steady_clock::now();
+  for (int count = 0; count < kRequestsPerTurn;) {
     const int received = fuse_session_receive_buf(session_.get(), &buffer_);
-    if (received == -EAGAIN) break;
+    if (received == -EAGAIN) {
+      if (std::chrono::steady_clock::now() > last_request + kBusyWait) break;
+      std::this_thread::yield();
+      continue;
+    }
     if (received <= 0) return requests_.reset();  // The file system is no longer mounted.
     fuse_session_process_buf(session_.get(), &buffer_);
+    last_request = std::chrono::steady_clock::now();
+    ++count;
   }
   age();
 }
