@@ -282,6 +282,9 @@ export type ProgramRun = {
   exit_code: number | null;
   ending: string;
   outcome: string;
+  lost_bytes: number | null;
+  lost_files: Array<string>;
+  loss: string | null;
 };
 export type Property = {
   name: string;

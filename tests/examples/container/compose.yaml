@@ -7,6 +7,8 @@ services:
     ports:
       - "127.0.0.1:5986:5986"                 # WinRM
       - "127.0.0.1:7443-7445:7443-7445"       # the HTTP API of each node
+    devices:                                  # Only `failsim guest run` needs these.
+      - /dev/fuse
     security_opt:
       - seccomp=unconfined
       - apparmor=unconfined

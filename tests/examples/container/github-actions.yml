@@ -22,7 +22,7 @@ jobs:
         env:
           TOKEN: ${{ github.token }}
         run: |
-          # The sandbox for PowerShell needs user namespaces, which Ubuntu restricts.
+          # The sandbox for PowerShell and `failsim guest run` need user namespaces, which Ubuntu restricts.
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           sudo apt-get update
           sudo apt-get install --yes python3-winrm
