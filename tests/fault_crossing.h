@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/value.h"
 
@@ -25,6 +27,15 @@ inline constexpr Situation kSituations[] = {
     {"source(web)", "Move", "move", "leader.complete.before-persist"},
     {"target(web)", "Move", "move", "target.complete.after-persist"},
 };
+
+// tests/programs has the others.
+inline std::vector<const fault::Kind*> kinds_without_program() {
+  std::vector<const fault::Kind*> found;
+  for (const fault::Kind& kind : fault::kinds()) {
+    if (!fault::needs_program(kind.effect)) found.push_back(&kind);
+  }
+  return found;
+}
 
 // A delay is longer than GuestWaitThreshold, and a rate is too low for a migration.
 inline std::string harsh_value(const fault::Parameter& parameter) {

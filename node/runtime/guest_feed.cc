@@ -8,12 +8,10 @@
 #include <utility>
 
 #include <fcntl.h>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <unistd.h>
 
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
+#include "node/base/abstract_socket.h"
 #include "node/base/timer.h"
 #include "node/hypervisor/activity_listener.h"
 
@@ -23,25 +21,7 @@ namespace {
 constexpr Duration kAcceptAgainAfter = 100 * kMillisecond;
 constexpr auto kFeedReadable = boost::asio::posix::stream_descriptor::wait_read;
 
-// `use` is bind or connect. The result is -1 if it fails.
-int open_feed_socket(const std::string& address, int (*use)(int, const sockaddr*, socklen_t)) {
-  sockaddr_un name{.sun_family = AF_UNIX, .sun_path = {}};
-  ("failsim-guests-" + address).copy(name.sun_path + 1, sizeof name.sun_path - 1);
-  const int socket = ::socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-  if (socket < 0 || use(socket, reinterpret_cast<const sockaddr*>(&name), sizeof name) == 0)
-    return socket;
-  const int reason = errno;
-  ::close(socket);
-  errno = reason;
-  return -1;
-}
-
-std::optional<ucred> feed_peer(int socket) {
-  ucred peer{};
-  socklen_t size = sizeof peer;
-  if (::getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) return std::nullopt;
-  return peer;
-}
+constexpr const char* kFeedPrefix = "failsim-guests-";
 
 pb::VmStanding::Phase standing_phase(const pb::Vm& vm) {
   if (vm.has_operation() && !vm.operation().has_failure() &&
@@ -85,12 +65,8 @@ pb::VmStanding standing_of_vm(const ClusterState& state, const pb::Vm* vm) {
 
 std::optional<FileDescriptor> subscribe_to_guest(const std::string& address, int process,
                                                  const std::string& vm_id) {
-  FileDescriptor socket(open_feed_socket(address, ::connect));
-  const std::optional<ucred> peer = feed_peer(socket.get());
-  if (!peer || peer->pid != process ||
-      ::send(socket.get(), vm_id.data(), vm_id.size(), MSG_NOSIGNAL) < 0) {
-    return std::nullopt;
-  }
+  FileDescriptor socket = connect_to_process(kFeedPrefix + address, process);
+  if (::send(socket.get(), vm_id.data(), vm_id.size(), MSG_NOSIGNAL) < 0) return std::nullopt;
   return socket;
 }
 
@@ -156,10 +132,10 @@ GuestFeed::GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, ReadSt
 GuestFeed::~GuestFeed() = default;
 
 std::optional<Error> GuestFeed::listen(const std::string& address) {
-  const int socket = open_feed_socket(address, ::bind);
-  if (socket >= 0) listener_.assign(socket);
-  if (socket < 0 || ::listen(socket, SOMAXCONN) != 0)
+  const FileDescriptor socket = open_abstract_socket(kFeedPrefix + address, ::bind);
+  if (socket.get() < 0 || ::listen(socket.get(), SOMAXCONN) != 0)
     return system_error("listen for guest programs at", address);
+  listener_.assign(::fcntl(socket.get(), F_DUPFD_CLOEXEC, 0));
   await_connection();
   return std::nullopt;
 }
@@ -173,7 +149,7 @@ void GuestFeed::await_connection() {
     // The process may be out of descriptors.
     if (copy < 0) return call_after(io_, kAcceptAgainAfter, [this] { await_connection(); });
     Subscriber subscriber{{io_, copy}, std::make_shared<Channel>(std::move(socket))};
-    if (const std::optional<ucred> peer = feed_peer(copy); peer && peer->uid == ::geteuid())
+    if (is_peer_own_user(copy))
       await_message(subscribers_.insert(subscribers_.end(), std::move(subscriber)));
     await_connection();
   });

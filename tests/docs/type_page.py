@@ -16,6 +16,7 @@ The page sees none of the user's clusters, and fails if it leaves one of its own
 Exits with 0 if the page works, 1 if it does not, and 77 if it needs something that the machine lacks.
 """
 import argparse
+import ctypes
 import json
 import os
 import pwd
@@ -45,6 +46,15 @@ NEEDS = {
     r" guest run | --service ": "needs_guest_machine",
     r"\b(redis-server|etcdctl) ": r"needs \1",
 }
+
+# A distribution lets every user open these devices, but a container may not. The copies are private to this process.
+CLONE_NEWNS = 0x20000
+OPEN_DEVICES = """mount --make-rprivate / && mount -t tmpfs devices "$0"
+for device in /dev/fuse /dev/net/tun; do
+  [[ ! -e $device ]] || { cp -a $device "$0" && chmod 666 "$0/${device##*/}" && mount --bind "$0/${device##*/}" $device; }
+done
+umount "$0"
+"""
 
 # Both preludes are one line long, so that a line of a script has its number on the page.
 BASH_PRELUDE = (
@@ -202,6 +212,8 @@ def become_ordinary_user(failsim, scratch):
     user = pwd.getpwnam("nobody")
     for path in scratch, *scratch.rglob("*"):
         os.chown(path, user.pw_uid, user.pw_gid)
+    if os.path.exists("/dev/fuse") and ctypes.CDLL(None).unshare(CLONE_NEWNS) == 0:
+        subprocess.run(["bash", "-ec", OPEN_DEVICES, scratch / "bin"], check=True)
     os.chdir("/")
     os.setgroups([])
     os.setgid(user.pw_gid)

@@ -174,10 +174,8 @@ TEST_P(DeepOutageWitness, AllViewsAgreeWithTheJournal) {
 }
 
 std::vector<const fault::Kind*> kinds_on(bool processes) {
-  std::vector<const fault::Kind*> found;
-  for (const fault::Kind& kind : fault::kinds()) {
-    if (!processes || kind.in_processes.is_performed) found.push_back(&kind);
-  }
+  std::vector<const fault::Kind*> found = kinds_without_program();
+  std::erase_if(found, [=](auto* kind) { return processes && !kind->in_processes.is_performed; });
   return found;
 }
 

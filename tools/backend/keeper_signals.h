@@ -1,10 +1,15 @@
 // Tells the keepers of guest programs (tools/guest/keeper.h) what only the supervisor and the
 // commands know. The news is a signal, so a keeper never has to poll, and nobody waits for it.
+//
+// A keeper can also be called on a socket. It answers once it has acted on all that the nodes have
+// told it.
 #pragma once
 
+#include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "tools/backend/client/directory.h"
 
@@ -28,5 +33,13 @@ std::optional<ProcessMark> keeper_in(const fs::path& folder);
 
 // With kRestore, it also discards what has become of the programs that have no keeper.
 void tell_keepers(const ClusterDirectory& directory, KeeperNews news);
+
+// Returns the listener of this process, which is a keeper. Throws a Failure.
+FileDescriptor listen_as_keeper();
+// Returns a connection to each keeper but this process.
+std::vector<FileDescriptor> call_keepers(const ClusterDirectory& directory);
+bool has_answered(const FileDescriptor& call, std::chrono::milliseconds limit);
+// Returns when a change of the faults has reached the programs. A keeper gets a second for that.
+void await_keepers(const ClusterDirectory& directory);
 
 }  // namespace failsim::cli

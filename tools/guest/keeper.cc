@@ -4,6 +4,7 @@
 #include <csignal>
 
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 
 #include "cluster/base/units.h"
 #include "node/base/boottime.h"
@@ -51,6 +52,7 @@ class Keeper {
 
  private:
   void take_pending_signals();
+  void answer_call();
   void follow();
   void perform(const KeeperStep& step);
   void start();
@@ -67,6 +69,7 @@ class Keeper {
   const KeeperPlan& plan_;
   boost::asio::io_context io_{1};
   Readable signals_;
+  Readable calls_{io_, listen_as_keeper(), [this] { answer_call(); }};
   Client client_;
   ProgramRecord record_;
   KeeperRules rules_;
@@ -124,6 +127,11 @@ void Keeper::take_pending_signals() {
       rules_.ask_to_stop();
     }
   }
+}
+
+void Keeper::answer_call() {
+  const FileDescriptor call(::accept4(calls_.get(), nullptr, nullptr, SOCK_CLOEXEC));
+  feed_.take_reports();
 }
 
 // The supervisor sends its news before it ends the nodes, so the signals have to come first.

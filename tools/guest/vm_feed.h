@@ -29,6 +29,8 @@ class VmFeed {
 
   // Call it when the supervisor says that a process has started, stopped, continued or ended.
   void follow_processes();
+  // Takes the reports that have arrived, without waiting for the event loop.
+  void take_reports();
   // Forgets all reports, because the nodes start again with a shorter log.
   void start_over();
 
@@ -50,7 +52,6 @@ class VmFeed {
     std::unique_ptr<node::Switchboard> faults = {};
   };
 
-  void take_reports();
   void take(NodeId node, pb::HostReport report);
   void lose(NodeId node);
 

@@ -8,6 +8,7 @@
 #include "cluster/base/mistakes.h"
 #include "cluster/base/units.h"
 #include "cluster/fault/answer.h"
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/migration_fault.h"
 #include "cluster/request/commands.h"
 #include "cluster/request/words.h"
@@ -330,6 +331,10 @@ void Linter::check_fault_can_run(const fault::Order& order, const Position& posi
   }
   if (const auto armed = node::as_failpoint(order); !armed) {
     add(position, armed.error().message, armed.error().next);
+  }
+  if (fault::needs_program(kind.effect)) {
+    add(position, std::string(kind.name) + " needs a guest program, which a scenario cannot run.",
+        "Choose another fault, such as guest-crash.");
   }
   if (!kind.in_processes.is_performed && !scenario_.virtual_only) {
     add(position,

@@ -130,6 +130,7 @@ TEST(Lint, RefusesFaultsOnANodeThatIsDown) {
 TEST(Lint, RefusesWhatOneWorldCannotDo) {
   expect_problem("steps:\n  - fault: clock-jump node-1 by=1s\n",
                  "s:5:12: Only the simulation supports clock-jump");
+  expect_problem("steps:\n  - fault: crash-at-sync web\n", "s:5:12: crash-at-sync needs a guest");
   expect_problem("steps:\n  - expect: node(node-1).caught_up\n", "s:5:13: Only the simulation");
   expect_fine("virtual-only: true\nsteps:\n  - fault: clock-jump node-1 by=1s\n");
   const std::string migrate = "steps:\n  - do: migrate web --to node-2 --streams 2\n";

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "cluster/fault/failpoint.h"
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/kind.h"
 #include "tools/check/judge.h"
 
@@ -95,7 +96,8 @@ bool is_to_be_passed(std::string_view point) {
 // No seed draws what may break a rule by design: a page that the sender forgets, a disk that lies.
 // A scripted answer tests clients, and not the cluster.
 bool is_drawn(const failsim::fault::Kind& kind) {
-  return kind.name != "answer" && kind.name != "forget-page" && kind.name != "disk-lie";
+  return kind.name != "answer" && kind.name != "forget-page" && kind.name != "disk-lie" &&
+         !failsim::fault::needs_program(kind.effect);
 }
 
 }  // namespace

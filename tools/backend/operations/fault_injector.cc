@@ -16,6 +16,7 @@
 #include "tools/backend/client/control.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/output.h"
+#include "tools/backend/keeper_signals.h"
 #include "tools/control/fault_targets.h"
 
 namespace failsim::cli {
@@ -229,6 +230,7 @@ InjectedFault FaultsOnProcesses::inject(const fault::Order& order) {
                 {.what = incident::ActionNote::What::kDescribed,
                  .action = {.fault = fault.id, .line = fault::to_text(order)}});
   }
+  await_keepers(client_.directory());
   return fault;
 }
 
@@ -457,6 +459,7 @@ std::vector<ActiveFault> FaultsOnProcesses::heal_parts(std::optional<std::uint64
       }
     }
   }
+  await_keepers(client_.directory());
   std::ranges::sort(healed, {}, part_key);
   return healed;
 }

@@ -9,6 +9,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/kind.h"
 #include "tools/analysis/explore/hits.h"
 #include "tools/scenario/lint.h"
@@ -110,7 +111,8 @@ TEST(Draw, EveryKindOfFaultAndClusterIsDrawnSometimes) {
   EXPECT_GT(damaged, 50);
   for (const fault::Kind& kind : fault::kinds()) {
     // A lost page is a violation by design, and so may be what disks forget that lie.
-    if (kind.name == "forget-page" || kind.name == "disk-lie" || kind.name == "answer") {
+    if (kind.name == "forget-page" || kind.name == "disk-lie" || kind.name == "answer" ||
+        fault::needs_program(kind.effect)) {
       EXPECT_EQ(kinds.count(std::string(kind.name)), 0u);
     } else {
       EXPECT_GT(kinds[std::string(kind.name)], 0) << kind.name;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/fault/effect_traits.h"
+#include "tests/fault_crossing.h"
 #include "tools/analysis/explore/dice.h"
 #include "tools/backend/simulation/world.h"
 #include "tools/scenario/folder.h"
@@ -127,7 +128,8 @@ class ScenarioGenerator {
 
   const std::uint64_t seed_;
   explore::Dice dice_;
-  const fault::Kind& kind_ = fault::kinds()[seed_ % fault::kinds().size()];
+  const fault::Kind& kind_ =
+      *test::kinds_without_program()[seed_ % test::kinds_without_program().size()];
   // An outdated database is refused unless enough other nodes can recognise it.
   const std::uint64_t nodes_ = fault::loses_synced_writes(kind_.effect)
                                    ? 5

@@ -215,9 +215,9 @@ TEST(IncidentTrial, BoundsOutagesThatNoNodeHasMeasured) {
 
 TEST(IncidentTrial, AgreesWithTheJournalForEveryKindOfFaultInEveryPhase) {
   Tally tally;
-  for (const fault::Kind& kind : fault::kinds()) {
+  for (const fault::Kind* kind : test::kinds_without_program()) {
     for (const test::Situation& situation : test::kSituations) {
-      const std::string objections = judge(crossing_run(kind, situation), tally);
+      const std::string objections = judge(crossing_run(*kind, situation), tally);
       if (!objections.empty()) ADD_FAILURE() << objections;
     }
   }
