@@ -140,20 +140,20 @@ def run_history(cluster, root, seed):
                 source = f"write({name!r}, 'theirs', flags={dice.choice([0, os.O_APPEND])})"
                 os.chdir(disk)
                 if bare.evaluate(source, model.names) is model.perform(source) is None:
-                    theirs[name] = model.files()[name], (disk / name).read_bytes()
+                    theirs[name] = model.files()[name], (disk / name).read_bytes(), True
                 continue
             assert agent(source) == model.perform(source, synced), source
             files = model.files()
             synced_all = files if synced == "*" else {name: number for name, number in synced_all.items() if files.get(name) == number}
-            theirs = {name: one for name, one in theirs.items() if files.get(name) == one[0]}
+            theirs = {name: (number, written, is_untouched and model.content(number) == written)
+                      for name, (number, written, is_untouched) in theirs.items() if files.get(name) == number}
         before = entries_of(twin)
         assert entries_of(disk) == before
         if kind != "no crash":
             agent.crash()
     after = entries_of(disk)
     if kind == "other writer":
-        for name, (number, written) in theirs.items():
-            is_untouched = written == before[name]
+        for name, (number, written, is_untouched) in theirs.items():
             assert after.get(name) in ([written] if is_untouched else [written, before[name], model.durable.get(number)]) or (
                 is_torn and not is_untouched and name in after), name
     elif kind == "torn":
