@@ -25,6 +25,8 @@ class FileDescriptor {
   ~FileDescriptor();
 
   int get() const { return fd_; }
+  // The caller has to close the result.
+  int release() { return std::exchange(fd_, -1); }
 
  private:
   int fd_ = -1;

@@ -93,8 +93,7 @@ constexpr std::array kReorder = {
              "the maximum delay of a reordered heartbeat")};
 constexpr std::array kRate = {
     required("rate", Unit::kRate, std::int64_t{kLeastBandwidth}, kTi, "the bandwidth limit"),
-    Parameter{"class", Unit::kChoice, 0, 3, 3, kClasses, "the class of traffic that is limited"},
-    kOnNetwork};
+    kTraffic, kOnNetwork};
 constexpr std::array kFlap = {every(2 * kMillisecond, kMinute, kSecond), kTraffic, kOneNetwork};
 constexpr std::array kCrashes = {every(20 * kMillisecond, 10 * kMinute, 2 * kSecond), kEvidence};
 constexpr std::array kStutter = {every(20 * kMillisecond, 10 * kMinute, kSecond)};
@@ -237,20 +236,21 @@ constexpr std::array kKinds = {
          kLasts, kLetGo, "Delays every message by a uniformly distributed random time."},
     Kind{"link-loss", "network", Place::kLink, Effect::kLoss, kShare, kOrFiltered, Costs::kNothing,
          kLasts, kLinkWhole,
-         "Drops heartbeats. A TCP stream loses no data, but is delayed by retransmission."},
+         "Drops heartbeats and the packets of guest programs. A TCP stream loses no data, but is "
+         "delayed by retransmission."},
     Kind{"link-duplicate", "network", Place::kLink, Effect::kDuplicate, kShare, kByNode,
          Costs::kNothing, kLasts, kLinkWhole,
-         "Delivers heartbeats twice. TCP streams are not affected."},
+         "Delivers heartbeats and the packets of guest programs twice. TCP streams are not affected."},
     Kind{"link-reorder", "network", Place::kLink, Effect::kReorder, kReorder, kOrNetem,
-         Costs::kNothing, kLasts, kLetGo, "Delivers heartbeats out of order."},
+         Costs::kNothing, kLasts, kLetGo, "Delivers heartbeats and the packets of guest programs out of order."},
     Kind{"link-corrupt", "network", Place::kLink, Effect::kCorrupt, kShare, kOrNetem,
          Costs::kNothing, kLasts, kLinkWhole,
          "Flips one bit in a message. The checksum of the message must detect the flipped bit."},
     Kind{"link-rate", "network", Place::kLink, Effect::kRate, kRate, kOrQueued, Costs::kNothing,
          kLasts, kLetGo,
-         "Limits the total bandwidth of one class of traffic over all connections on the link."},
+         "Limits the bandwidth on the link, for each class of traffic and for each guest program."},
     Kind{"link-reset", "network", Place::kLink, Effect::kReset, kOfClass, kByNode, Costs::kNothing,
-         kStrikes, kNothingToUndo, "Resets the connections over the link once."},
+         kStrikes, kNothingToUndo, "Resets the nodes' connections over the link once."},
     Kind{"api-cut", "network", Place::kNode, Effect::kCutClients, kNone, kByNode,
          Costs::kNothing, kLasts, "Clients can reach the node again.",
          "Makes the node's API unreachable for clients. The node still processes the requests that "

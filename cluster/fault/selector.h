@@ -37,9 +37,9 @@ inline bool is_of_volume(const Link& link) {
   return link.first == kVolumeEnd || link.second == kVolumeEnd;
 }
 
-// What passes a link, as faults tell it apart. All but these three is kOther: the requests to the
-// shared volume and their answers.
-enum class Traffic { kOther, kHeartbeat, kControl, kData };
+// What passes a link, as faults tell it apart. A fault can be limited to one of the three in the
+// middle. kOther is for the shared volume, and kGuest for the packets of programs in VMs.
+enum class Traffic { kOther, kHeartbeat, kControl, kData, kGuest };
 
 // The networks of a link that are cut. Network 0 stands for all of them. A heartbeat keeps to one
 // network. Other traffic takes the first network that it may use and that is not cut.

@@ -33,11 +33,10 @@ std::optional<Error> refuse_volume_link(const fault::Order& order) {
     case Effect::kHold:
     case Effect::kDelay:
     case Effect::kLoss:
+    case Effect::kRate:
       if (!order.only_traffic()) return std::nullopt;
       return refused("The link to the shared volume has no traffic classes.",
                      "Omit the parameter class.");
-    case Effect::kRate:
-      return std::nullopt;
     default:
       return Error{Code::kInvalidState,
                    "The fault " + std::string(order.kind->name) +

@@ -188,6 +188,7 @@ bool Switchboard::hits(const Rule& rule, const fault::Link& link, Traffic traffi
   if (!is_in_force(rule) || is_paused_at(rule.fault, now())) return false;
   if (std::find(links.begin(), links.end(), link) == links.end()) return false;
   if (fault::is_of_volume(link)) return true;
+  if (traffic == Traffic::kGuest) return rule.fault.order.value_or("class", 0) == 0;
   return rule.fault.order.only_traffic().value_or(traffic) == traffic;
 }
 
@@ -209,7 +210,7 @@ Passage Switchboard::passage(NodeId from, NodeId to, Traffic traffic, std::uint6
                              NetworkId network) {
   const std::lock_guard lock(mutex_);
   const fault::Link link(from, to);
-  const bool is_datagram = traffic == Traffic::kHeartbeat;
+  const bool is_datagram = traffic == Traffic::kHeartbeat || traffic == Traffic::kGuest;
   Passage passage;
   passage.sent = now();
   passage.latency = layout_.latency(from, to);
@@ -294,6 +295,31 @@ fault::Cuts Switchboard::cuts_of(const fault::Link& link, Traffic traffic) const
 bool Switchboard::is_cut(NodeId from, NodeId to, Traffic traffic, NetworkId network) const {
   const std::lock_guard lock(mutex_);
   return cuts_of({from, to}, traffic).stop(network);
+}
+
+bool Switchboard::concerns_guests_on(NodeId host) const {
+  const std::lock_guard lock(mutex_);
+  const auto concerns = [&](const Rule& rule) {
+    const fault::Kind& kind = *rule.fault.order.kind;
+    return (kind.place == fault::Place::kLink || kind.effect == Effect::kCut) &&
+           std::ranges::any_of(rule.reach.links, [&](const fault::Link& link) {
+             return link.first == host && link.second <= kLastNode &&
+                    hits(rule, link, Traffic::kGuest);
+           });
+  };
+  return (layout_.sites > 1 && layout_.site_latency != 0) || std::ranges::any_of(rules_, concerns);
+}
+
+std::uint64_t Switchboard::fault_on_guests(Effect effect, const fault::Link& link,
+                                           NetworkId network) const {
+  const std::lock_guard lock(mutex_);
+  for (const Rule& rule : rules_) {
+    const fault::Order& order = rule.fault.order;
+    if (order.kind->effect == effect && hits(rule, link, Traffic::kGuest) &&
+        (order.only_network() == 0 || order.only_network() == network))
+      return rule.fault.id;
+  }
+  return 0;
 }
 
 std::uint64_t Switchboard::resets(NodeId from, NodeId to, Traffic traffic) const {

@@ -123,6 +123,11 @@ class Switchboard {
   Time due(const Passage& passage) const;
   // On this network; on all of them if it is 0.
   bool is_cut(NodeId from, NodeId to, Traffic traffic, NetworkId network = 0) const;
+  // Returns false if nothing cuts, delays or harms the packets of guest programs on this host.
+  bool concerns_guests_on(NodeId host) const;
+  // Returns a fault with this effect on those packets, or 0.
+  std::uint64_t fault_on_guests(fault::Effect effect, const fault::Link& link,
+                                NetworkId network) const;
   // How often connections of this direction were reset so far.
   std::uint64_t resets(NodeId from, NodeId to, Traffic traffic) const;
 

@@ -107,6 +107,11 @@ json::object encoded_program(const ProgramStatus& program) {
                     {"crashed_at_sync", run.crashed_at_sync},
                     {"loss", encoded_loss(run.loss)}});
   }
+  json::array cut_offs;
+  for (const CutOff& cut : program.cut_offs) {
+    cut_offs.push_back(
+        {{"time_ns", cut.time_ns}, {"fault", cut.fault}, {"from", cut.from}, {"to", cut.to}});
+  }
   return {{"vm_id", program.vm_id},
           {"vm", program.vm},
           {"name", program.name},
@@ -115,6 +120,7 @@ json::object encoded_program(const ProgramStatus& program) {
           {"starts", program.starts},
           {"pauses", program.pauses},
           {"runs", std::move(runs)},
+          {"cut_offs", std::move(cut_offs)},
           {"is_detached", program.is_detached},
           {"doubt", program.doubt},
           {"is_abandoned", program.is_abandoned}};
@@ -140,6 +146,12 @@ ProgramStatus decoded_program(const json::value& object) {
       read_field(run, "crashed_at_sync", program.runs.back().crashed_at_sync);
   }
   if (!object.as_object().contains("is_detached")) return program;  // It is of format 14.
+  for (const json::value& one : object.at("cut_offs").as_array()) {
+    CutOff& cut = program.cut_offs.emplace_back(CutOff{time_field(one, "time_ns")});
+    read_field(one, "fault", cut.fault);
+    read_field(one, "from", cut.from);
+    read_field(one, "to", cut.to);
+  }
   read_field(object, "is_detached", program.is_detached);
   read_field(object, "doubt", program.doubt);
   read_field(object, "is_abandoned", program.is_abandoned);

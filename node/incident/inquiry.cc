@@ -84,7 +84,10 @@ Inquiry::Inquiry(const Evidence& evidence, std::int64_t program_since)
   }
   add_unrecorded_outages();
   for (const ProgramStatus& program : evidence.programs) add_program_steps(program);
-  for (const Suspect& suspect : blame_.suspects()) add_suspect_steps(suspect);
+  for (const Suspect& suspect : blame_.suspects()) {
+    add_cut_offs(suspect);
+    add_suspect_steps(suspect);
+  }
   for (const auto& [id, node] : state_.nodes()) {
     if (Draft* absent = absences_.at(object_of(id), kNever)) add_hindrances(*absent, id, now_);
   }

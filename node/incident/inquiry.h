@@ -184,6 +184,7 @@ class Inquiry {
   // Returns the incident in which the VM lost its guest at about this time, or null.
   Draft* interruption_at(const Role& vm, std::int64_t time);
   void add_program_steps(const ProgramStatus& program);
+  void add_cut_offs(const Suspect& suspect);
   Draft& failure_of_program(const ProgramStatus& program, const ProgramRun& run, const Role& vm);
   // Returns null unless the VM's program had failed by this time, and had not started again.
   Draft* program_failure_before(const Role& vm, std::int64_t time);

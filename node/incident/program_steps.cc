@@ -1,5 +1,6 @@
-// Adds the starts and ends of guest programs to the incidents that caused them.
+// Adds the starts, ends and partitions of guest programs to the incidents that caused them.
 #include "node/incident/inquiry.h"
+#include "node/incident/phrases.h"
 
 namespace failsim::incident {
 namespace {
@@ -90,6 +91,41 @@ void Inquiry::add_program_steps(const ProgramStatus& program) {
   // The cluster may have refused the report of the failure, as under `up --no-faults`.
   if (program.runs.back().has_failed() && program.state == ProgramStatus::State::kWaiting)
     failure_of_program(program, program.runs.back(), *vm).is_unresolved = true;
+}
+
+// VMs that cannot reach the same others share a sentence. After a restart of the cluster, a fault
+// can have the number of an earlier one.
+void Inquiry::add_cut_offs(const Suspect& suspect) {
+  using Names = std::set<std::string>;
+  std::map<std::string, std::string> names;
+  for (const ProgramStatus& program : evidence_.programs) names[program.address] = program.vm;
+  std::map<std::string, Names> unreachable;
+  std::int64_t since = kNever;
+  for (const ProgramStatus& program : evidence_.programs) {
+    for (const CutOff& cut : program.cut_offs) {
+      if (std::ranges::count(suspect.cause.faults, cut.fault) == 0 ||
+          cut.time_ns < suspect.start - kProgramFollowsWithin ||
+          cut.time_ns - kProgramFollowsWithin > suspect.healed || !names.contains(cut.from) ||
+          !names.contains(cut.to))
+        continue;
+      unreachable[names[cut.from]].insert(names[cut.to]);
+      since = std::min(since, std::max(cut.time_ns, suspect.start));
+    }
+  }
+  std::map<Names, Names> senders;
+  for (const auto& [from, others] : unreachable) senders[others].insert(from);
+  for (const auto& [to, from] : senders) {
+    const bool is_mutual = senders.contains(from) && senders.at(from) == to;
+    if (is_mutual && std::pair(to.size(), to) < std::pair(from.size(), from)) continue;
+    const std::string sentence = first_few({from.begin(), from.end()}) +
+                                 (!is_mutual         ? " could not send to "
+                                  : from.size() == 1 ? " was cut off from "
+                                                     : " were cut off from ") +
+                                 first_few({to.begin(), to.end()}) + ".";
+    Draft& draft = draft_of(suspect);
+    draft.has_failure = true;
+    remark(draft, history_.event_time(since), {sentence, "cluster"}).step.text = sentence;
+  }
 }
 
 }  // namespace failsim::incident

@@ -64,10 +64,19 @@ struct ProgramRun {
   std::optional<DiskLoss> loss = {};  // It is set after a crash, unless the VM had no disk.
 };
 
+// From this Unix time on, a fault has kept the packets of one program from another.
+struct CutOff {
+  std::int64_t time_ns = 0;
+  std::uint64_t fault = 0;
+  std::string from = {};  // These two are the programs' addresses.
+  std::string to = {};
+};
+
 struct ProgramStatus {
   enum class State : std::uint8_t { kWaiting, kRunning, kPaused, kEnded };
   static constexpr std::array kStateNames = {"waiting", "running", "paused", "ended"};
   static constexpr std::size_t kRunsKept = 16;
+  static constexpr std::size_t kCutOffsKept = 512;
 
   std::string vm_id;
   std::string vm;
@@ -77,6 +86,7 @@ struct ProgramStatus {
   std::uint64_t starts = 0;
   std::uint64_t pauses = 0;
   std::vector<ProgramRun> runs = {};  // The oldest comes first.
+  std::vector<CutOff> cut_offs = {};  // The oldest comes first.
   bool is_detached = false;
   // This sentence says that a fault was kinder to the program than a real one. It is usually empty.
   std::string doubt = {};

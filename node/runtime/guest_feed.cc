@@ -9,6 +9,7 @@
 
 #include <fcntl.h>
 
+#include "cluster/state/links.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
 #include "node/base/abstract_socket.h"
@@ -48,10 +49,32 @@ std::set<NodeId> memory_hosts_of(const ClusterState& state, const pb::Vm& vm) {
   return {vm.owner(), task->job().source(), task->job().target()};
 }
 
-pb::VmStanding standing_of_vm(const ClusterState& state, const pb::Vm* vm) {
+// A VM without a virtual switch stays on the network of the clients.
+void follow_adapters(const ClusterState& state, const pb::Vm& vm, pb::VmStanding& standing) {
+  const std::vector<ClientLink> links = adapter_links(state, vm, *state.node(vm.owner()));
+  if (links.empty()) return;
+  standing.clear_networks();
+  standing.set_is_disconnected(true);
+  for (const ClientLink& link : links) {
+    if (!link.problem.empty()) continue;
+    standing.set_is_disconnected(false);
+    for (const NetworkId network : link.networks)
+      standing.set_networks(standing.networks() | bit_of(network));
+  }
+}
+
+pb::VmStanding standing_of_vm(const ClusterState& state, const pb::Vm* vm, bool delays_sites) {
   pb::VmStanding standing;
   standing.set_phase(vm == nullptr ? pb::VmStanding::DELETED : standing_phase(*vm));
+  standing.set_networks(bit_of(client_network(state)));
+  if (const Layout layout = state.layout(); delays_sites && layout.sites > 1) {
+    standing.set_sites(layout.sites);
+    standing.set_site_latency(layout.site_latency);
+    standing.mutable_placed()->Add(layout.placed.begin(), layout.placed.end());
+  }
   if (vm == nullptr) return standing;
+  follow_adapters(state, *vm, standing);
+  standing.set_is_migrating(state.task(vm->job()) != nullptr);
   standing.set_name(vm->name());
   standing.set_boot_id(vm->boot_id());
   standing.set_has_failed_application(vm->has_failed_application());
@@ -126,16 +149,21 @@ struct GuestFeed::Subscriber {
   std::string guest = {};  // It is empty until this node knows the VM.
 };
 
-GuestFeed::GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, ReadState read_state)
-    : io_(io), hypervisor_(hypervisor), read_state_(std::move(read_state)), listener_(io) {}
+GuestFeed::GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, bool has_faults,
+                     ReadState read_state)
+    : io_(io),
+      hypervisor_(hypervisor),
+      has_faults_(has_faults),
+      read_state_(std::move(read_state)),
+      listener_(io) {}
 
 GuestFeed::~GuestFeed() = default;
 
 std::optional<Error> GuestFeed::listen(const std::string& address) {
-  const FileDescriptor socket = open_abstract_socket(kFeedPrefix + address, ::bind);
+  FileDescriptor socket = open_abstract_socket(kFeedPrefix + address, ::bind);
   if (socket.get() < 0 || ::listen(socket.get(), SOMAXCONN) != 0)
     return system_error("listen for guest programs at", address);
-  listener_.assign(::fcntl(socket.get(), F_DUPFD_CLOEXEC, 0));
+  listener_.assign(socket.release());
   await_connection();
   return std::nullopt;
 }
@@ -168,7 +196,7 @@ void GuestFeed::await_message(std::list<Subscriber>::iterator subscriber) {
       return;
     }
     subscriber->vm_id.assign(bytes.data(), static_cast<std::size_t>(size));
-    if (!faults_.empty()) subscriber->channel->take(faults_);
+    subscriber->channel->take(faults_);
     if (const std::optional<Applied> applied = read_state_()) update(*subscriber, *applied);
     await_message(subscriber);
   });
@@ -196,7 +224,7 @@ void GuestFeed::update(Subscriber& subscriber, const Applied& applied) {
   }
   const pb::Vm* vm = applied.state.vm_of_guest(subscriber.guest);
   if (vm != nullptr && vm->vm_id() != subscriber.vm_id) vm = nullptr;
-  subscriber.channel->take(standing_of_vm(applied.state, vm), applied);
+  subscriber.channel->take(standing_of_vm(applied.state, vm, has_faults_), applied);
   if (is_new && vm != nullptr) hypervisor_.watch(subscriber.guest, subscriber.channel);
 }
 

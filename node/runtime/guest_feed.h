@@ -38,8 +38,9 @@ class GuestFeed {
   // It returns nothing while the node's state may be older than its process.
   using ReadState = std::function<std::optional<Applied>()>;
 
-  // `hypervisor` outlives the feed.
-  GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, ReadState read_state);
+  // `hypervisor` outlives the feed. Without faults, there is no latency between sites either.
+  GuestFeed(boost::asio::io_context& io, Hypervisor& hypervisor, bool has_faults,
+            ReadState read_state);
   ~GuestFeed();
 
   std::optional<Error> listen(const std::string& address);
@@ -57,6 +58,7 @@ class GuestFeed {
 
   boost::asio::io_context& io_;
   Hypervisor& hypervisor_;
+  const bool has_faults_;
   const ReadState read_state_;
   boost::asio::posix::stream_descriptor listener_;
   std::list<Subscriber> subscribers_;

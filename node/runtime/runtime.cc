@@ -252,7 +252,7 @@ std::optional<Error> Runtime::open() {
 
 // A cluster without guest programs does not need the feed, so the node starts without it, too.
 void Runtime::open_guest_feed() {
-  guest_feed_ = std::make_unique<GuestFeed>(io_, *hypervisor_, [this] {
+  guest_feed_ = std::make_unique<GuestFeed>(io_, *hypervisor_, config_.faults != nullptr, [this] {
     const pb::Node* own = state().node(self_);
     const bool has_joined = own != nullptr && own->incarnation() == incarnation();
     return has_joined ? std::optional<GuestFeed::Applied>({state(), member().log().commit_index()})

@@ -13,6 +13,8 @@ import sys
 import threading
 import time
 
+import traffic
+
 libc = ctypes.CDLL(None, use_errno=True)
 
 
@@ -64,7 +66,8 @@ def evaluate(source, names):
 
 
 def names():
-    return dict(globals(), fcntl=fcntl, mmap=mmap, select=select, signal=signal, socket=socket, struct=struct, threading=threading)
+    return dict(globals(), fcntl=fcntl, mmap=mmap, select=select, signal=signal, socket=socket, struct=struct, threading=threading,
+                traffic=traffic)
 
 
 if __name__ == "__main__":

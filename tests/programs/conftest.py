@@ -33,5 +33,15 @@ def agent(cluster, service, folder):
 
 
 @pytest.fixture
+def pair(cluster, folder):
+    """The agents of the VMs a on node-1 and b on node-2, with the servers of traffic.py."""
+    for vm, node in ("a", "node-1"), ("b", "node-2"):
+        cluster.failsim("vm", "create", vm, "--owner", node, "--modelled", "--memory", "16MiB", "--dirty-rate", 0, "--start")
+    with Agent(cluster, "a") as a, Agent(cluster, "b") as b:
+        assert a("traffic.serve()") is b("traffic.serve()") is None
+        yield a, b
+
+
+@pytest.fixture
 def db(cluster, service):
     return cluster.guest("db", service.command)

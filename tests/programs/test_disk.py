@@ -43,7 +43,7 @@ def test_an_orderly_end_loses_nothing(cluster, service, folder, event):
         write_both(agent)
         cluster.failsim(*event.split())
         agent.wait_for_boot() if event in ("guest restart db", "reset --to before") else until(
-            lambda: agent.command.poll() is not None or agent.status()["state"] == "waiting", "the program ended")
+            lambda: agent.command.poll() is not None or [vm["program"]["state"] for vm in cluster.ask("/v1/vms")] == ["waiting"], "the program ended")
     assert files_in(folder) == WRITTEN
 
 

@@ -17,6 +17,8 @@ def test_bad_input_is_refused_with_the_reason(cluster, service):
     assert "is not executable" in refusal_of(cluster, "run", "db", "--", "/etc/passwd")
     assert "needs a command" in refusal_of(cluster, "run", "db")
     assert "needs `--`" in refusal_of(cluster, "run", "db", "true")
+    assert "needs a node" in refusal_of(cluster, "exec", "--", "true")
+    assert "There is no node" in refusal_of(cluster, "exec", "--on", "node-9", "--", "true")
     assert "has had no program" in refusal_of(cluster, "logs", "db")
     for words in ["run", "nobody", "--", "true"], ["address", "nobody"], ["logs", "nobody"], ["stop", "nobody"]:
         assert "There is no VM called" in refusal_of(cluster, *words)
@@ -47,7 +49,7 @@ def test_network_namespaces_are_refused(cluster):
 
 def test_nothing_over_http_starts_a_program(cluster, service, tmp_path):
     run = ["guest", "run", "db", "--detach", "--", "touch", str(tmp_path / "started")]
-    for words in run, ["guest run", *run[2:]], ["--yes", *run]:
+    for words in run, ["guest run", *run[2:]], ["--yes", *run], ["guest", "exec", "--on", "node-1", *run[4:]]:
         with pytest.raises(ApiError):
             cluster.ask("/v1/commands", {"words": words})
     for first in ["vm", "list"], ["vm", "--yes"], ["guest", "recover"], ["guest", "recover", "db"], ["migrate", "db"]:

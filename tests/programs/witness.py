@@ -66,6 +66,7 @@ class Agent:
             [*prefix, "failsim", "--dir", cluster.directory, "guest", "run", vm, *map(str, options), "--", sys.executable, "-S", "-E", "-B", AGENT],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, cwd=cwd)
         self.wait_for_boot()
+        self.address = self("os.environ['FAILSIM_GUEST_ADDRESS']")
 
     def __enter__(self):
         return self

@@ -36,10 +36,10 @@ has_sandbox() { bwrap --unshare-all --unshare-user --ro-bind / / --proc /proc tr
 
 needs_sandbox() { has_sandbox || skip "PowerShell needs a sandbox, which bubblewrap cannot create here."; }
 
-# Skips the test unless this user may give a VM its own disk, which a container often forbids.
+# Skips the test unless this user may give a VM its own disk and network, which a container often forbids.
 needs_guest_machine() {
-  local namespaces=(--mount --pid --time --fork --mount-proc true)
-  [[ -w /dev/fuse ]] && { unshare "${namespaces[@]}" || unshare --map-root-user "${namespaces[@]}"; } 2>/dev/null ||
+  local namespaces=(--mount --net --pid --time --fork --mount-proc true)
+  [[ -w /dev/fuse && -w /dev/net/tun ]] && { unshare "${namespaces[@]}" || unshare --map-root-user "${namespaces[@]}"; } 2>/dev/null ||
     skip "A VM cannot have its own disk and network here."
 }
 

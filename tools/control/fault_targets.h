@@ -61,7 +61,7 @@ inline std::optional<Error> traffic_refused(const fault::Order& order) {
                  "The fault " + name +
                      " has no effect on the links of the shared volume, which carry only a stream "
                      "without a traffic class.",
-                 heartbeats_only ? "Use link-delay or link-loss." : "Use class=all."};
+                 heartbeats_only ? "Use link-delay or link-loss." : "Omit the parameter class."};
   }
   if (effect != Effect::kReset || only != fault::Traffic::kHeartbeat) return std::nullopt;
   return Error{Code::kInvalidParameter, "Heartbeats have no connection that could be reset.",

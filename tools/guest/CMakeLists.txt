@@ -3,6 +3,7 @@ find_path(FUSE_HEADERS fuse_lowlevel.h PATH_SUFFIXES fuse3 REQUIRED)
 find_library(FUSE fuse3 REQUIRED)
 
 add_library(guest STATIC
+  attachment.cc
   channel.cc
   computer.cc
   guest_program.cc
@@ -26,6 +27,16 @@ add_library(guest STATIC
   disk/rollback.cc
   disk/special_files.cc
   disk/undo_log.cc
-  disk/vm_root.cc)
+  disk/vm_root.cc
+  network/netlink.cc
+  network/network.cc
+  network/network_namespace.cc
+  network/packet.cc
+  network/packet_switch.cc
+  network/ports.cc
+  network/relays.cc
+  network/router.cc
+  network/stack.cc
+  network/way_out.cc)
 target_include_directories(guest SYSTEM PUBLIC ${FUSE_HEADERS})
 target_link_libraries(guest PUBLIC process_tree ${FUSE})

@@ -4,6 +4,7 @@
 
 #include <boost/asio/post.hpp>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include "tools/guest/channel.h"
@@ -11,20 +12,20 @@
 
 namespace failsim::cli::guest {
 
-Computer::Computer(boost::asio::io_context& io, const BootPlan& plan,
-                   std::optional<std::uint64_t> disk_seed, bool holds_syncs,
-                   const std::function<void(SyncAnswer)>& hold)
-    : io_(io), isolation_(plan.isolation), directory_(plan.directory) {
+Computer::Computer(boost::asio::io_context& io, const BootPlan& plan, Devices devices)
+    : io_(io),
+      devices_(std::move(devices)),
+      isolation_(plan.isolation),
+      directory_(plan.directory) {
   try {
-    boot(plan, disk_seed, holds_syncs, hold);
+    boot(plan);
   } catch (...) {
     end(false);
     throw;
   }
 }
 
-void Computer::boot(const BootPlan& plan, std::optional<std::uint64_t> disk_seed, bool holds_syncs,
-                    const std::function<void(SyncAnswer)>& hold) {
+void Computer::boot(const BootPlan& plan) {
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   FileDescriptor theirs;
   std::tie(channel_, theirs) = channel_pair();
@@ -43,24 +44,31 @@ void Computer::boot(const BootPlan& plan, std::optional<std::uint64_t> disk_seed
     if (kind == boot_message::kFailed) failure = message->text.substr(1);
     if (kind == boot_message::kInit) pause_.emplace(init_ = std::stoi(message->text.substr(1)));
     if (kind == boot_message::kTraps) {
-      traps_.emplace(io_, std::move(message->file),
-                     [this](const CallNotice& /*call*/, const TrappedCalls::Answer& answer) {
-                       disk_->sync_everything(answer);
-                     });
+      traps_.emplace(io_, std::move(message->file), std::bind_front(&Computer::take_call, this));
     } else if (kind == boot_message::kDisk || kind == boot_message::kOwnDisk) {
       Mirror::Options options{.init = init_, .has_one_user = kind == boot_message::kOwnDisk};
       options.fixed_paths = plan.shares;
       options.fixed_paths.insert(options.fixed_paths.end(), {plan.directory, "/proc"});
       for (const char* folder : kSystemFolders) options.fixed_paths.emplace_back(folder);
-      disk_ = std::make_unique<Disk>(std::move(message->file), options, disk_seed,
-                                     [&io = io_, hold](const SyncAnswer& answer) {
+      disk_ = std::make_unique<Disk>(std::move(message->file), options, devices_.disk_seed,
+                                     [&io = io_, hold = devices_.hold](const SyncAnswer& answer) {
                                        boost::asio::post(io, [hold, answer] { hold(answer); });
                                      });
-      disk_->set_holds_syncs(holds_syncs);
+      disk_->set_holds_syncs(devices_.holds_syncs);
     }
     if (has_started && init_ != 0) return;
   }
   fail(Code::kNoSystemResources, failure.empty() ? "Its first process was killed." : failure, "");
+}
+
+// A real sync would wait for the disks of this machine, and it cannot fail. A real syncfs checks
+// its descriptor.
+void Computer::take_call(const CallNotice& notice, const TrappedCalls::Answer& answer) {
+  const int call = notice.call.nr;
+  if (call != SYS_sync && call != SYS_syncfs) return answer(devices_.open_port(notice));
+  disk_->sync_everything([call, answer](int error) {
+    answer(call == SYS_sync ? 0 : error == 0 ? std::nullopt : std::optional(error));
+  });
 }
 
 void Computer::terminate() const {

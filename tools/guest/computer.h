@@ -15,11 +15,17 @@ namespace failsim::cli::guest {
 
 class Computer {
  public:
+  // Both functions are called through the event loop.
+  struct Devices {
+    std::optional<std::uint64_t> disk_seed = {};
+    bool holds_syncs = false;
+    std::function<void(SyncAnswer)> hold = nullptr;  // It gets each sync that the disk holds.
+    // It gets each `listen` and `bind`, and returns the answer.
+    std::function<std::optional<int>(const CallNotice&)> open_port = nullptr;
+  };
+
   // Starts the program, or throws a Failure with the reason. The process must have no other thread.
-  // `hold` is called through `io`, for each sync that the disk holds.
-  Computer(boost::asio::io_context& io, const BootPlan& plan,
-           std::optional<std::uint64_t> disk_seed, bool holds_syncs,
-           const std::function<void(SyncAnswer)>& hold);
+  Computer(boost::asio::io_context& io, const BootPlan& plan, Devices devices);
   ~Computer() {
     if (channel_.get() >= 0) end(false);
   }
@@ -39,10 +45,11 @@ class Computer {
   std::optional<DiskLoss> end(bool has_crashed);
 
  private:
-  void boot(const BootPlan& plan, std::optional<std::uint64_t> disk_seed, bool holds_syncs,
-            const std::function<void(SyncAnswer)>& hold);
+  void boot(const BootPlan& plan);
+  void take_call(const CallNotice& notice, const TrappedCalls::Answer& answer);
 
   boost::asio::io_context& io_;
+  const Devices devices_;
   const Isolation isolation_;
   const std::filesystem::path directory_;
   FileDescriptor channel_;

@@ -10,37 +10,50 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "node/base/system_calls.h"
+#include "tools/backend/client/node_process.h"
 #include "tools/guest/computer.h"
 #include "tools/guest/keeper.h"
+#include "tools/guest/network/network.h"
 
 namespace failsim::cli::guest {
 namespace {
 
 constexpr const char* kMachineRemedy =
-    "That needs Linux 5.12, user namespaces and /dev/fuse; see docs/reference/guest-programs.md. "
-    "With --signals-only, the program only stops and dies with its VM, and no crash reaches its "
-    "files.";
+    "That needs Linux 5.12, user namespaces, /dev/fuse and /dev/net/tun; see "
+    "docs/reference/guest-programs.md.";
 
 // Builds the computer without the program. Returns the reason if this machine does not allow that.
-std::optional<std::string> obstacle_to(BootPlan boot) {
+std::optional<std::string> obstacle_to(BootPlan boot, const ClusterDescription& description) {
   boot.command.clear();
   try {
     boost::asio::io_context io(1);
-    const Computer trial(io, boot, std::nullopt, false, nullptr);
+    std::optional<Network> network;
+    if (boot.isolation == Isolation::kMachine) {
+      network.emplace(
+          io, std::make_unique<Router>(std::nullopt, description, subnet_of_vms(description)),
+          [](NodeId /*node*/) { return nullptr; }, nullptr);
+      boot.network = network->boot();
+    }
+    const Computer trial(io, boot, {});
     return std::nullopt;
   } catch (const Failure& failure) {
     return failure.error.message;
   }
 }
 
-void choose_isolation(BootPlan& boot, const ProgramOptions& options) {
+void choose_isolation(BootPlan& boot, const ProgramOptions& options,
+                      const ClusterDescription& description) {
   boot.isolation = options.is_signals_only ? Isolation::kProcesses : Isolation::kMachine;
-  const std::optional<std::string> obstacle = obstacle_to(boot);
+  const std::optional<std::string> obstacle = obstacle_to(boot, description);
   if (!obstacle) return;
   if (!options.is_signals_only) {
-    throw Failure{{Code::kAccessDenied, "The VM cannot have a disk of its own here. " + *obstacle,
-                   kMachineRemedy},
-                  kExitNotReachable};
+    throw Failure{
+        {Code::kAccessDenied,
+         "The VM cannot have a disk and a network of its own here. " + *obstacle,
+         std::string(kMachineRemedy) +
+             " With --signals-only, the program only stops and dies with its VM, and no fault "
+             "reaches its files or its traffic."},
+        kExitNotReachable};
   }
   boot.isolation = Isolation::kNone;
   options.say(
@@ -71,6 +84,7 @@ rlimit raise_open_files() {
 KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detached,
                     FileDescriptor& lock) {
   require_guest_programs(client.directory());
+  require_own_network(client.directory());
   check_program(options.command.front());
   if (options.is_signals_only && (options.disk_seed || !options.shares.empty()))
     fail_usage("--signals-only leaves the VM without a disk, so it has no other options for one.",
@@ -84,7 +98,7 @@ KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detac
   for (std::string& word : boot.command) boost::replace_all(word, "{address}", address);
   boot.environment = {{"FAILSIM_GUEST_ADDRESS", address}, {"FAILSIM_GUEST_NAME", folder.vm()}};
   boot.vm_number = static_cast<std::uint8_t>(std::stoi(address.substr(address.rfind('.') + 1)));
-  choose_isolation(boot, options);
+  choose_isolation(boot, options, client.description());
 
   const ProgramStatus former = folder.status().value_or(ProgramStatus());
   lock = folder.claim();
@@ -94,9 +108,12 @@ KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detac
   status.is_detached = is_detached;
   const bool has_failed =
       former.is_detached && !former.runs.empty() && former.runs.back().has_failed();
-  return {
-      folder,  status, {is_detached, options.is_signals_only, has_failed}, boot, options.disk_seed,
-      nullptr, nullptr};
+  return {.folder = folder,
+          .status = status,
+          .rules = {is_detached, options.is_signals_only, has_failed},
+          .boot = boot,
+          .disk_seed = options.disk_seed,
+          .has_network = !options.is_signals_only};
 }
 
 void say_how_it_began(const ProgramStatus& status, const ProgramOptions& options) {
@@ -116,6 +133,18 @@ void mention_redirected_output(const ProgramOptions& options) {
         "The program's output goes to a file that is not on the VM's disk, so a crash loses none "
         "of it.");
   }
+}
+
+int exit_code_of(const KeeperEnd& end) {
+  const auto& [reason, status] = end;
+  if (reason == ProgramRun::Ending::kDeleted)
+    fail(Code::kNotFound, "VM '" + status.vm + "' was deleted, so its program has ended.", "");
+  if (reason == ProgramRun::Ending::kClusterStopped) {
+    throw Failure{
+        {Code::kNodeNotAvailable, "The cluster has stopped, so the program has ended.", ""},
+        kExitNotReachable};
+  }
+  return status.runs.empty() ? kExitInterrupted : status.runs.back().exit_code;
 }
 
 // The keeper must not keep its caller's pipes open, for which a test runner would wait.
@@ -154,15 +183,42 @@ int run_program(Client& client, const ProgramOptions& options) {
   plan.say = options.say;
   plan.settled = [&options](const ProgramStatus& status) { say_how_it_began(status, options); };
   mention_redirected_output(options);
-  const auto [reason, status] = keep_program(client, plan);
-  if (reason == ProgramRun::Ending::kDeleted)
-    fail(Code::kNotFound, "VM '" + status.vm + "' was deleted, so its program has ended.", "");
-  if (reason == ProgramRun::Ending::kClusterStopped) {
-    throw Failure{
-        {Code::kNodeNotAvailable, "The cluster has stopped, so the program has ended.", ""},
-        kExitNotReachable};
+  return exit_code_of(keep_program(client, plan));
+}
+
+int run_on_node(Client& client, const std::string& node, const std::vector<std::string>& command,
+                const std::function<void(const std::string&)>& say) {
+  require_guest_programs(client.directory());
+  require_own_network(client.directory());
+  check_program(command.front());
+  const NodeId id = client.directory().names().find_node(node);
+  if (std::ranges::count(client.directory().nodes(), id) == 0)
+    fail(Code::kNodeNotFound, "There is no node '" + as_one_line(node) + "'.",
+         "List the nodes: failsim node list");
+  const std::optional<NodeProcess> process = process_of_node(client.directory(), node_name(id));
+  if (!process || !can_run(process->mark)) {
+    fail(Code::kNodeDown,
+         client.directory().names().node(id) + " is not running, so it has no network.",
+         "Choose another node: failsim node list");
   }
-  return status.runs.empty() ? kExitInterrupted : status.runs.back().exit_code;
+  FileDescriptor lock;
+  const ProgramFolder folder = ProgramFolder::claim_for_client(client.directory(), lock);
+  const KeeperPlan plan = {
+      .folder = folder,
+      .status = {folder.vm_id(), "", as_one_line(command.front()), folder.address(client)},
+      .rules = {},
+      .boot = {.isolation = Isolation::kNone, .command = command, .open_files = raise_open_files()},
+      .client_node = id,
+      .say = say};
+  try {
+    return exit_code_of(keep_program(client, plan));
+  } catch (const Failure& failure) {
+    if (failure.exit == kExitNotReachable || failure.error.code == Code::kTimeout) throw;
+    throw Failure{{Code::kAccessDenied,
+                   "The command cannot have a network of its own here. " + failure.error.message,
+                   kMachineRemedy},
+                  kExitNotReachable};
+  }
 }
 
 void detach_program(Client& client, const ProgramOptions& options) {

@@ -20,7 +20,7 @@ struct ProgramOptions {
   std::function<void(const std::string&)> say = nullptr;
 };
 
-// The calling process of these two must have no other thread.
+// The calling process of these three must have no other thread.
 
 // Returns the program's exit code when it has exited by itself, or was stopped by a signal to this
 // process. Throws a Failure if the VM is deleted or the cluster stops.
@@ -28,6 +28,9 @@ int run_program(Client& client, const ProgramOptions& options);
 // Leaves the program to a keeper in the background. Returns when the program has started, or has to
 // wait for its guest.
 void detach_program(Client& client, const ProgramOptions& options);
+// Runs a command on the network of a node, and returns like run_program().
+int run_on_node(Client& client, const std::string& node, const std::vector<std::string>& command,
+                const std::function<void(const std::string&)>& say);
 
 // Sends the program SIGTERM, and kills it after five seconds. Returns when all its processes have
 // ended, or returns false at once if the VM has no program.

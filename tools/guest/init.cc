@@ -21,6 +21,7 @@
 #include "tools/guest/channel.h"
 #include "tools/guest/disk/vm_root.h"
 #include "tools/guest/kernel.h"
+#include "tools/guest/network/network_namespace.h"
 #include "tools/guest/trapped_calls.h"
 
 namespace failsim::cli::guest {
@@ -29,14 +30,7 @@ namespace {
 // ---- The builder --------------------------------------------------------------------------------
 
 void enter_mount_namespace() {
-  if (::unshare(CLONE_NEWNS) != 0) {
-    const std::string user = std::to_string(::geteuid());
-    const std::string group = std::to_string(::getegid());
-    must(::unshare(CLONE_NEWUSER | CLONE_NEWNS), "Creating a user namespace");
-    write_setting("/proc/self/setgroups", "deny");
-    write_setting("/proc/self/uid_map", user + " " + user + " 1");
-    write_setting("/proc/self/gid_map", group + " " + group + " 1");
-  }
+  create_namespace(CLONE_NEWNS);
   // Otherwise, the mounts of the VM could appear on the whole machine.
   must(::mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr), "Isolating the mounts");
 }
@@ -131,8 +125,9 @@ int run_init(const BootPlan& plan, std::optional<VmRoot> root, int channel) {
     mount_processes("/proc");
   }
   if (!drop_host_capabilities()) must(-1, "Dropping privileges");
-  if (plan.isolation == Isolation::kMachine)
-    send_message(channel, boot_message::kTraps, trap_calls().get());
+  if (plan.network >= 0)
+    send_message(channel, boot_message::kTraps,
+                 trap_calls(plan.isolation == Isolation::kMachine).get());
   if (plan.terminal >= 0) must(::ioctl(plan.terminal, TIOCSCTTY, 0), "Attaching the terminal");
   const pid_t first = must(::fork(), "Starting a process");
   if (first == 0 && plan.command.empty()) ::_exit(0);
@@ -149,6 +144,7 @@ int run_builder(const BootPlan& plan, int channel) {
     if (descriptor >= 0) ::dup2(descriptor, stream);
     ++stream;
   }
+  if (plan.network >= 0) enter_network(plan.network);
   for_each_descriptor(STDERR_FILENO + 1, [&](int descriptor) {
     if (descriptor != channel && descriptor != plan.lock && descriptor != plan.terminal)
       ::close(descriptor);

@@ -37,7 +37,8 @@ struct BootPlan {
   Duration uptime = 0;
   std::array<int, 3> streams = {-1, -1, -1};  // With -1, the program inherits the keeper's.
   int terminal = -1;
-  int lock = -1;  // Init keeps this descriptor until the last process has ended.
+  int network = -1;  // This namespace is needed for kMachine, and optional otherwise.
+  int lock = -1;     // Init keeps this descriptor until the last process has ended.
   rlimit open_files = {};
 };
 

@@ -4,12 +4,13 @@
 #include <csignal>
 
 #include <sys/signalfd.h>
-#include <sys/socket.h>
 
 #include "cluster/base/units.h"
+#include "node/base/abstract_socket.h"
 #include "node/base/boottime.h"
 #include "tools/backend/keeper_signals.h"
 #include "tools/backend/operations/fault_injector.h"
+#include "tools/guest/attachment.h"
 #include "tools/guest/computer.h"
 #include "tools/guest/program_record.h"
 #include "tools/guest/sync_gate.h"
@@ -24,10 +25,6 @@ using State = ProgramStatus::State;
 
 constexpr std::chrono::milliseconds kRequestLimit{500};
 constexpr int kExitKilled = 128 + SIGKILL;
-
-std::int64_t unix_now() {
-  return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
-}
 
 // Control-Z would stop the keeper and leave the program running. The rollback causes SIGIO.
 FileDescriptor take_signals() {
@@ -45,6 +42,19 @@ FileDescriptor take_signals() {
   return FileDescriptor(must(::signalfd(-1, &signals, SFD_CLOEXEC), "Waiting for signals"));
 }
 
+// Whoever comes later must find the router here, so that a cluster never has two.
+std::unique_ptr<Router> join_cluster(const Client& client, const KeeperPlan& plan) {
+  const FileDescriptor lock = plan.folder.lock_all();
+  std::unique_ptr<Router> router;
+  if (plan.has_network) {
+    router =
+        std::make_unique<Router>(Router::find(client.directory()), client.description(),
+                                 boost::asio::ip::make_address_v4(plan.status.address).to_uint());
+  }
+  plan.folder.announce_keeper();
+  return router;
+}
+
 class Keeper {
  public:
   Keeper(const Client& client, const KeeperPlan& plan);
@@ -54,6 +64,7 @@ class Keeper {
   void take_pending_signals();
   void answer_call();
   void follow();
+  void follow_network();
   void perform(const KeeperStep& step);
   void start();
   void end_program(Ending ending, int exit_code, bool is_crash);
@@ -74,6 +85,7 @@ class Keeper {
   ProgramRecord record_;
   KeeperRules rules_;
   VmFeed feed_;
+  Attachment attachment_;
   boost::asio::steady_timer timer_{io_};
   std::optional<Terminal> terminal_;
   std::optional<Readable> output_;
@@ -91,18 +103,19 @@ Keeper::Keeper(const Client& client, const KeeperPlan& plan)
       client_(client.directory(), client.description(), kRequestLimit),
       record_(io_, plan.folder, plan.status),
       rules_(node::true_boottime_now(), plan.rules),
-      feed_(io_, client.directory(), client.description(), plan.folder.vm_id(),
-            [this] { follow(); }) {
+      feed_(io_, client.directory(), client.description(), plan.folder.vm_id(), plan.client_node,
+            [this] { follow(); }),
+      attachment_(io_, join_cluster(client, plan), feed_, record_,
+                  std::bind_front(&Keeper::say, this)) {
   FileDescriptor terminal(plan.rules.is_detached ? -1 : ::open("/dev/tty", O_RDWR | O_CLOEXEC));
   if (terminal.get() >= 0) terminal_.emplace(io_, std::move(terminal));
 }
 
 KeeperEnd Keeper::run() {
-  plan_.folder.announce_keeper();
   plan_.folder.write_status(record_.status());
   feed_.follow_processes();  // The supervisor tells this process of changes only from now on.
   follow();
-  while (!rules_.result()) io_.run_one();
+  while (!rules_.result() || attachment_.is_draining()) io_.run_one();
   record_.change([](ProgramStatus& status) { status.state = State::kEnded; });
   return {*rules_.result(), record_.status()};
 }
@@ -118,7 +131,7 @@ void Keeper::take_pending_signals() {
     } else if (signal == signal_for(KeeperNews::kOrderlyEnd)) {
       rules_.spare_disk(node::true_boottime_now());
     } else if (signal == signal_for(KeeperNews::kRestore)) {
-      rules_.note_restore();
+      if (plan_.client_node == kNoNode) rules_.note_restore();
       feed_.start_over();
       is_restoring_ = true;
     } else if (signal == SIGWINCH || signal == SIGCONT) {
@@ -132,6 +145,8 @@ void Keeper::take_pending_signals() {
 void Keeper::answer_call() {
   const FileDescriptor call(::accept4(calls_.get(), nullptr, nullptr, SOCK_CLOEXEC));
   feed_.take_reports();
+  if (attachment_.network() != nullptr && is_peer_own_user(call.get()))
+    attachment_.network()->router().share_with(call.get());
 }
 
 // The supervisor sends its news before it ends the nodes, so the signals have to come first.
@@ -141,10 +156,14 @@ void Keeper::follow() {
   const Sight sight = feed_.sight();
   if (sight.vm != nullptr && !sight.vm->name().empty() && sight.vm->name() != record_.status().vm)
     record_.change([&sight](ProgramStatus& status) { status.vm = sight.vm->name(); });
-  for (const KeeperStep& step : rules_.follow(node::true_boottime_now(), sight)) perform(step);
+  const std::vector<KeeperStep> steps = rules_.follow(node::true_boottime_now(), sight);
+  if (std::ranges::count(steps, KeeperStep::Kind::kPause, &KeeperStep::kind) != 0) follow_network();
+  for (const KeeperStep& step : steps) perform(step);
+  follow_network();
   if (std::exchange(is_restoring_, false)) {
     record_.change([](ProgramStatus& status) {
       status.runs.clear();
+      status.cut_offs.clear();
       status.doubt.clear();
     });
   }
@@ -163,6 +182,12 @@ void Keeper::follow() {
   });
 }
 
+// A client goes on running while its node does not.
+void Keeper::follow_network() {
+  const bool has_node = plan_.client_node == kNoNode || feed_.is_running(plan_.client_node);
+  attachment_.follow(has_node ? rules_.flow() : Flow::kSilent);
+}
+
 void Keeper::perform(const KeeperStep& step) {
   using enum KeeperStep::Kind;
   switch (step.kind) {
@@ -175,6 +200,7 @@ void Keeper::perform(const KeeperStep& step) {
         ++status.pauses;
       });
     case kResume:
+      follow_network();
       computer_->resume();
       return record_.change([](ProgramStatus& status) { status.state = State::kRunning; });
     case kTerminate:
@@ -212,8 +238,13 @@ void Keeper::start() {
       boot.streams = {-1, written.get(), written.get()};
     }
     strike_.reset();
-    computer_.emplace(io_, boot, plan_.disk_seed, SyncGate::is_needed(volume_access()),
-                      std::bind_front(&Keeper::hold_sync, this));
+    Network* const network = attachment_.network();
+    if (network != nullptr) boot.network = network->boot();
+    follow_network();
+    computer_.emplace(io_, boot,
+                      Computer::Devices{plan_.disk_seed, SyncGate::is_needed(volume_access()),
+                                        std::bind_front(&Keeper::hold_sync, this),
+                                        std::bind_front(&Network::take, network)});
   } catch (const Failure& failure) {
     say("The program cannot be started. " + failure.error.message);
     note_exit(kExitCannotRun);
@@ -221,8 +252,13 @@ void Keeper::start() {
 }
 
 void Keeper::end_program(Ending ending, int exit_code, bool is_crash) {
+  const bool closes_connections =
+      !is_crash &&
+      (ending == Ending::kExited || ending == Ending::kShutdown || ending == Ending::kStopped);
+  if (!closes_connections && attachment_.network() != nullptr) attachment_.network()->crash();
   const std::optional<DiskLoss> loss = computer_ ? computer_->end(is_crash) : std::nullopt;
   computer_.reset();
+  attachment_.drain();
   gate_.clear();
   while (take_output()) {
   }

@@ -24,11 +24,13 @@ struct KeeperPlan {
   ProgramStatus status;
   KeeperRules::Options rules;
   BootPlan boot;
-  std::optional<std::uint64_t> disk_seed;
+  std::optional<std::uint64_t> disk_seed = {};
+  bool has_network = true;
+  NodeId client_node = kNoNode;  // It is set for `guest exec`, whose program has no VM.
   // It gets whole sentences for the user. Without it, they go to the program's log.
-  std::function<void(const std::string&)> say;
+  std::function<void(const std::string&)> say = nullptr;
   // It is called once, when the program has started or has to wait for its guest.
-  std::function<void(const ProgramStatus&)> settled;
+  std::function<void(const ProgramStatus&)> settled = [](const ProgramStatus& /*status*/) {};
 };
 
 struct KeeperEnd {

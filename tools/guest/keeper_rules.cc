@@ -15,6 +15,8 @@ constexpr Duration kFirstReports = kSecond;
 constexpr Duration kReportEvery = 200 * kMillisecond;
 // A crash takes a moment, and a second one must not strike the next boot.
 constexpr Duration kCrashEvery = 2 * kSecond;
+// By then, TCP has sent a segment again.
+constexpr Duration kLongestHold = 250 * kMillisecond;
 // If the guest still runs by then, the reset was refused.
 constexpr Duration kSparedFor = 10 * kSecond;
 
@@ -60,7 +62,20 @@ std::vector<KeeperStep> KeeperRules::follow(Time now, const Sight& sight) {
     follow_booted_guest(now, sight);
   has_settled_ = has_settled_ || boot_ || (has_seen_vm_ && vm != nullptr && !has_booted) ||
                  !is_before(now, began_ + kFirstReports);
+  flow_ = flow_for(now, sight);
   return std::exchange(steps_, {});
+}
+
+// Clients on this machine get acknowledgements while packets are held, so only a blackout does
+// that.
+Flow KeeperRules::flow_for(Time now, const Sight& sight) {
+  if (!has_program_) return sight.guest && is_own_boot(*sight.guest) ? Flow::kOpen : Flow::kSilent;
+  if (!paused_at_) return Flow::kOpen;
+  // The end of a migration can be reported before the guest's first step on the target.
+  const bool is_blackout =
+      flow_ == Flow::kHeld || (flow_ == Flow::kOpen && sight.vm != nullptr && sight.vm->is_migrating());
+  const bool is_held = is_blackout && is_before(now, *paused_at_ + kLongestHold);
+  return is_held ? Flow::kHeld : Flow::kSilent;
 }
 
 void KeeperRules::follow_program(Time now, const Sight& sight) {

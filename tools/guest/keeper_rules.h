@@ -10,6 +10,7 @@
 #include "cluster/base/time.h"
 #include "node/hypervisor/guest_feed.pb.h"
 #include "node/model/program_status.h"
+#include "tools/guest/network/flow.h"
 
 namespace failsim::cli::guest {
 
@@ -74,6 +75,8 @@ class KeeperRules {
   std::optional<Ending> result() const { return has_program_ ? std::nullopt : leaves_for_; }
   // Returns true once the program has started, or has to wait for its guest.
   bool has_settled() const { return has_settled_; }
+  // This is valid from follow() on, so also before its steps are performed.
+  Flow flow() const { return flow_; }
   Duration uptime(Time now) const { return now - booted_at_; }
 
  private:
@@ -82,6 +85,7 @@ class KeeperRules {
 
   void follow_program(Time now, const Sight& sight);
   void follow_booted_guest(Time now, const Sight& sight);
+  Flow flow_for(Time now, const Sight& sight);
   void start(Time now, const pb::GuestActivity& guest);
   void ask_to_end(Time now, Ending ending, Duration grace);
   void set_paused(Time now, bool is_paused);
@@ -95,6 +99,7 @@ class KeeperRules {
   const Time began_;
   std::vector<KeeperStep> steps_;
   Time deadline_ = kNever;
+  Flow flow_ = Flow::kSilent;
   bool has_seen_vm_ = false;
   bool has_settled_ = false;
   std::optional<Ending> leaves_for_;

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <linux/ioctl.h>
 #include <linux/seccomp.h>
+#include <sched.h>
 #include <unistd.h>
 
 #include "storage/posix_file.h"
@@ -19,6 +20,8 @@ inline constexpr int kNewTime = 0x80;  // CLONE_NEWTIME
 
 inline constexpr long kOpenTree = 428;
 inline constexpr long kMoveMount = 429;
+inline constexpr long kOpenProcess = 434;     // pidfd_open
+inline constexpr long kCopyDescriptor = 438;  // pidfd_getfd
 inline constexpr long kMountSetattr = 442;
 inline constexpr unsigned kCloneTree = 1;  // OPEN_TREE_CLONE
 inline constexpr unsigned kRecursive = 0x8000;
@@ -52,6 +55,17 @@ Result must(Result result, const std::string& what) {
 inline void write_setting(const std::string& path, const std::string& value) {
   const FileDescriptor file(must(::open(path.c_str(), O_WRONLY | O_CLOEXEC), "Opening " + path));
   must(::write(file.get(), value.data(), value.size()), "Writing " + path);
+}
+
+// Moves this process into a new namespace, and if it lacks the right, also into a user namespace.
+inline void create_namespace(int kind) {
+  if (::unshare(kind) == 0) return;
+  const std::string user = std::to_string(::geteuid());
+  const std::string group = std::to_string(::getegid());
+  must(::unshare(CLONE_NEWUSER | kind), "Creating a user namespace");
+  write_setting("/proc/self/setgroups", "deny");
+  write_setting("/proc/self/uid_map", user + " " + user + " 1");
+  write_setting("/proc/self/gid_map", group + " " + group + " 1");
 }
 
 }  // namespace failsim::cli::guest

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <set>
 
+#include <boost/asio/ip/address_v4.hpp>
 #include <boost/json/serialize.hpp>
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cluster/base/unicode.h"
@@ -14,6 +16,7 @@
 #include "node/journal/program_files.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/keeper_signals.h"
+#include "tools/guest/network/router.h"
 
 namespace failsim::cli::guest {
 namespace {
@@ -28,12 +31,14 @@ FileDescriptor opened(const fs::path& path, int flags) {
   return file.take();
 }
 
-// The subnets of running clusters differ, and are below 127.128. Their guests get those above.
-std::string guest_address(const ClusterDescription& description, std::uint64_t number) {
-  constexpr int kSubnets = 64;
-  const std::string& subnet = description.subnet;
-  return "127." + std::to_string(std::stoi(subnet.substr(4)) + kSubnets) +
-         subnet.substr(subnet.rfind('.')) + "." + std::to_string(number);
+std::string address_in(Address subnet, std::uint64_t number) {
+  return boost::asio::ip::address_v4(subnet + static_cast<Address>(number)).to_string();
+}
+
+bool try_lock(const FileDescriptor& file) {
+  struct flock lock = {};
+  lock.l_type = F_WRLCK;
+  return ::fcntl(file.get(), F_OFD_SETLK, &lock) == 0;
 }
 
 void forget_deleted_vms(Client& client, const fs::path& programs, json::object& numbers) {
@@ -58,9 +63,10 @@ std::optional<std::uint64_t> free_number(const json::object& numbers) {
   return std::nullopt;
 }
 
-fs::path network_of(const std::string& process) {
-  std::error_code gone;
-  return fs::read_symlink("/proc/" + process + "/ns/net", gone);
+// Each namespace has its own inode for this file. Unlike the link ns/net, anybody may look at it.
+ino_t network_of(const std::string& process) {
+  struct stat status = {};
+  return ::stat(("/proc/" + process + "/net/dev").c_str(), &status) == 0 ? status.st_ino : 0;
 }
 
 }  // namespace
@@ -74,13 +80,22 @@ void require_guest_programs(const ClusterDirectory& directory) {
   }
   const std::optional<RunningProcesses> running = directory.supervised();
   for (const RunningChild& child : running ? running->children : std::vector<RunningChild>()) {
-    const fs::path network = network_of(std::to_string(child.process.pid));
-    if (network.empty() || network == network_of("self")) continue;
+    const ino_t network = network_of(std::to_string(child.process.pid));
+    if (network == 0 || network == network_of(std::to_string(running->supervisor.pid))) continue;
     fail(Code::kInvalidState,
          "A cluster with --netns cannot run a program in a VM, because its nodes have network "
          "namespaces of their own.",
          "Start the cluster without --netns.");
   }
+}
+
+void require_own_network(const ClusterDirectory& directory) {
+  const std::optional<RunningProcesses> running = directory.supervised();
+  if (!running || (!is_hidden(running->supervisor) &&
+                   network_of(std::to_string(running->supervisor.pid)) == network_of("self")))
+    return;
+  fail(Code::kInvalidState, "A program can only be started from where the cluster was started.",
+       "Run the command outside any VM, `failsim guest exec` and container.");
 }
 
 ProgramFolder::ProgramFolder(const ClusterDirectory& directory, std::string vm_id, std::string vm)
@@ -116,16 +131,38 @@ ProgramFolder ProgramFolder::of_program(Client& client, const std::string& name)
   }
 }
 
+ProgramFolder ProgramFolder::claim_for_client(const ClusterDirectory& directory,
+                                              FileDescriptor& lock) {
+  for (std::uint64_t number = 1; number <= kMostGuestAddresses; ++number) {
+    ProgramFolder folder(directory, std::to_string(number), "");
+    make_directories(folder.path_);
+    lock = opened(folder.path_ / node::kProgramLockFile, O_RDWR | O_CREAT);
+    if (try_lock(lock)) return folder;
+  }
+  fail(Code::kNoSystemResources,
+       "At most " + std::to_string(kMostGuestAddresses) +
+           " commands of `failsim guest exec` can run at once.",
+       "Wait for one of them.");
+}
+
 std::optional<ProgramStatus> ProgramFolder::status() const {
   return node::read_program(path_);
 }
 
+FileDescriptor ProgramFolder::lock_all() const {
+  const fs::path programs = path_.parent_path();
+  make_directories(programs);
+  FileDescriptor lock = opened(programs, O_RDONLY);
+  if (::flock(lock.get(), LOCK_EX) != 0) fail_errno("Locking " + programs.string() + " failed", "");
+  return lock;
+}
+
 std::string ProgramFolder::address(Client& client) const {
+  if (is_of_client())
+    return address_in(subnet_of_clients(client.description()), std::stoul(vm_id_));
   const fs::path programs = path_.parent_path();
   const fs::path file = programs / "addresses.json";
-  make_directories(programs);
-  const FileDescriptor lock = opened(programs, O_RDONLY);
-  if (::flock(lock.get(), LOCK_EX) != 0) fail_errno("Locking " + programs.string() + " failed", "");
+  const FileDescriptor lock = lock_all();
   std::optional<json::object> numbers = parse_object(read_file(file).value_or("{}"));
   if (!numbers ||
       !std::ranges::all_of(*numbers, [](const auto& one) { return one.value().is_int64(); })) {
@@ -144,7 +181,8 @@ std::string ProgramFolder::address(Client& client) const {
     (*numbers)[vm_id_] = *number;
     replace_file(file, json::serialize(*numbers));
   }
-  return guest_address(client.description(), numbers->at(vm_id_).to_number<std::uint64_t>());
+  return address_in(subnet_of_vms(client.description()),
+                    numbers->at(vm_id_).to_number<std::uint64_t>());
 }
 
 std::optional<ProcessMark> ProgramFolder::keeper() const {
@@ -163,12 +201,10 @@ std::string ProgramFolder::log() const {
 FileDescriptor ProgramFolder::claim() const {
   make_directories(path_);
   FileDescriptor file = opened(path_ / node::kProgramLockFile, O_RDWR | O_CREAT);
-  struct flock lock = {};
-  lock.l_type = F_WRLCK;
   bool is_locked = false;
   // The processes of a keeper that was killed may still be ending.
   poll_until_true(kOldTreeLimit, [&] {
-    is_locked = ::fcntl(file.get(), F_OFD_SETLK, &lock) == 0;
+    is_locked = try_lock(file);
     return is_locked || keeper().has_value();
   });
   if (!is_locked) {
@@ -186,7 +222,8 @@ void ProgramFolder::announce_keeper() const {
 }
 
 void ProgramFolder::write_status(const ProgramStatus& status) const {
-  replace_file(path_ / node::kProgramStatusFile, incident::encode_program(status));
+  if (!is_of_client())
+    replace_file(path_ / node::kProgramStatusFile, incident::encode_program(status));
 }
 
 void ProgramFolder::append_to_log(std::string_view text) const {

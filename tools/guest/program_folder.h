@@ -3,6 +3,7 @@
 //   programs/addresses.json     the number of each VM that has been given an address
 //   programs/VM_ID/keeper.json  the keeper's process
 //   programs/VM_ID/output.log   what a detached program has printed, after output.log.older
+//   programs/NUMBER/            the keeper and the lock of a client of `guest exec`
 #pragma once
 
 #include <cstdint>
@@ -22,6 +23,8 @@ inline constexpr std::uint64_t kMostProgramLogBytes = std::uint64_t{8} << 20;
 
 // Throws a Failure unless the VMs of the cluster can have programs.
 void require_guest_programs(const ClusterDirectory& directory);
+// Throws a Failure if this process runs in a VM, from where a keeper cannot follow the nodes.
+void require_own_network(const ClusterDirectory& directory);
 
 class ProgramFolder {
  public:
@@ -30,6 +33,8 @@ class ProgramFolder {
   // The same, unless a VM of this name has had a program. Such a VM is also found without quorum,
   // in a cluster that has stopped, and after its deletion.
   static ProgramFolder of_program(Client& client, const std::string& name);
+  // Returns a free folder for `guest exec`. `lock` becomes its lock.
+  static ProgramFolder claim_for_client(const ClusterDirectory& directory, FileDescriptor& lock);
 
   const std::string& vm_id() const { return vm_id_; }
   const std::string& vm() const { return vm_; }
@@ -42,6 +47,8 @@ class ProgramFolder {
   bool wait_until_free(std::chrono::milliseconds limit) const;
   std::string log() const;
 
+  // Waits for the lock that all programs of the cluster share.
+  FileDescriptor lock_all() const;
   // Returns the lock for a new keeper, and empties the log. Throws if the VM has a program.
   FileDescriptor claim() const;
   // Only the holder of the lock calls these.
@@ -51,6 +58,7 @@ class ProgramFolder {
 
  private:
   ProgramFolder(const ClusterDirectory& directory, std::string vm_id, std::string vm);
+  bool is_of_client() const { return vm_.empty(); }
 
   fs::path path_;
   std::string vm_id_;

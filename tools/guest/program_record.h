@@ -2,6 +2,7 @@
 // full, it holds them in memory, and writes them when there is space again.
 #pragma once
 
+#include <chrono>
 #include <string>
 #include <string_view>
 
@@ -10,6 +11,11 @@
 #include "tools/guest/program_folder.h"
 
 namespace failsim::cli::guest {
+
+// Returns the time for a status.
+inline std::int64_t unix_now() {
+  return std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
+}
 
 class ProgramRecord {
  public:

@@ -18,19 +18,19 @@ constexpr std::uint32_t kOwnArchitecture = AUDIT_ARCH_AARCH64;
 constexpr std::uint32_t kOwnArchitecture = AUDIT_ARCH_X86_64;
 #endif
 
-constexpr std::uint32_t kTrapped[] = {SYS_sync, SYS_syncfs};
-
 }  // namespace
 
-FileDescriptor trap_calls() {
+FileDescriptor trap_calls(bool has_disk) {
+  std::vector<std::uint32_t> trapped = {SYS_listen, SYS_bind};
+  if (has_disk) trapped.insert(trapped.end(), {SYS_sync, SYS_syncfs});
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
   constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
-  auto left = static_cast<std::uint8_t>(std::size(kTrapped));
+  auto left = static_cast<std::uint8_t>(trapped.size());
   std::vector<sock_filter> filter = {
       {kLoad, 0, 0, offsetof(seccomp_data, arch)},
       {kIfEqual, 0, static_cast<std::uint8_t>(left + 1), kOwnArchitecture},
       {kLoad, 0, 0, offsetof(seccomp_data, nr)}};
-  for (const std::uint32_t call : kTrapped) filter.push_back({kIfEqual, left--, 0, call});
+  for (const std::uint32_t call : trapped) filter.push_back({kIfEqual, left--, 0, call});
   filter.push_back({BPF_RET, 0, 0, SECCOMP_RET_ALLOW});
   filter.push_back({BPF_RET, 0, 0, kNotifyUser});
   const sock_fprog program = {static_cast<unsigned short>(filter.size()), filter.data()};
@@ -54,11 +54,8 @@ void TrappedCalls::take() {
   CallNotice notice;
   if ((waiting.revents & POLLIN) == 0 || ::ioctl(listener_->get(), kReceiveCall, &notice) != 0)
     return;
-  // A real sync would wait for the disks of this machine, and it cannot fail.
-  const bool is_replaced = notice.call.nr == SYS_sync;
-  handler_(notice, [answers = answers_, id = notice.id, is_replaced](int error) {
-    CallResult result = {.id = id};
-    if (!is_replaced) result = {id, 0, -error, error == 0 ? kContinueCall : 0};
+  handler_(notice, [answers = answers_, id = notice.id](std::optional<int> error) {
+    CallResult result = {id, 0, -error.value_or(0), error ? 0 : kContinueCall};
     ::ioctl(answers->get(), kAnswerCall, &result);
   });
 }

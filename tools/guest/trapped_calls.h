@@ -1,10 +1,12 @@
-// Shows the keeper the system calls of a program that its disk would not see: sync and syncfs.
+// Shows the keeper the system calls of a program that its disk and its network would not see:
+// sync, syncfs, listen and bind.
 //
 // A seccomp filter makes the calling thread wait until the keeper has answered.
 #pragma once
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "tools/guest/kernel.h"
 #include "tools/guest/readable.h"
@@ -12,12 +14,13 @@
 namespace failsim::cli::guest {
 
 // Installs the filter for this process and its descendants, and returns the listener.
-FileDescriptor trap_calls();
+FileDescriptor trap_calls(bool has_disk);
 
 class TrappedCalls {
  public:
-  // Any thread may call this. With 0, the kernel performs the call. Otherwise it fails so.
-  using Answer = std::function<void(int error)>;
+  // Any thread may call this. The call then returns with this errno, or with 0 for success. Without
+  // one, the kernel performs it.
+  using Answer = std::function<void(std::optional<int> error)>;
   using Handler = std::function<void(const CallNotice&, Answer)>;
 
   TrappedCalls(boost::asio::io_context& io, FileDescriptor listener, Handler handler);

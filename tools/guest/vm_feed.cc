@@ -15,6 +15,8 @@ namespace {
 
 // A node that has just been started does not listen yet.
 constexpr std::chrono::milliseconds kConnectAgain{20};
+// A program must not start before the faults are known, but a node's event loop may be stalled.
+constexpr Duration kFirstFaults = 500 * kMillisecond;
 
 std::pair<std::uint64_t, std::uint64_t> position_of(const pb::HostReport& report) {
   return {report.recovery(), report.index()};
@@ -35,6 +37,13 @@ std::unique_ptr<node::Switchboard> faults_in(const pb::HostReport& report, NodeI
   return board;
 }
 
+Layout layout_in(const pb::VmStanding& standing) {
+  Layout layout{std::max(standing.sites(), 1U), kLastNetwork, standing.site_latency()};
+  std::copy_n(standing.placed().begin(), std::min<int>(standing.placed_size(), kLastSite),
+              layout.placed.begin());
+  return layout;
+}
+
 bool has_same_faults(const pb::HostReport& one, const pb::HostReport& other) {
   const auto key = [](const pb::HostReport::Fault& fault) {
     return std::pair(fault.id(), fault.until());
@@ -45,14 +54,18 @@ bool has_same_faults(const pb::HostReport& one, const pb::HostReport& other) {
 }  // namespace
 
 VmFeed::VmFeed(boost::asio::io_context& io, ClusterDirectory directory,
-               ClusterDescription description, std::string vm_id, std::function<void()> changed)
+               ClusterDescription description, std::string vm_id, NodeId client_node,
+               std::function<void()> changed)
     : io_(io),
       directory_(std::move(directory)),
       description_(std::move(description)),
       vm_id_(std::move(vm_id)),
+      is_client_(client_node != kNoNode),
       changed_(std::move(changed)),
+      awaits_reports_until_(node::true_boottime_now() + kFirstFaults),
       supervisor_(directory_.supervised().value_or(RunningProcesses()).supervisor),
-      retry_(io) {
+      retry_(io),
+      host_(client_node) {
   FileDescriptor end = descriptor_of(supervisor_);
   if (end.get() < 0) {
     fail(Code::kNodeNotAvailable, "The cluster is not running.",
@@ -138,7 +151,13 @@ void VmFeed::take(NodeId node, pb::HostReport report) {
   if (found == hosts_.end()) return;
   Host& host = found->second;
   if (!has_same_faults(host.report, report)) host.faults = faults_in(report, node);
+  host.faults->set_layout(layout_in(report.vm()));
+  if (is_client_ && report.has_vm()) report.mutable_vm()->set_phase(pb::VmStanding::BOOTED);
   host.report = std::move(report);
+  if (std::ranges::all_of(hosts_, [](const auto& one) {
+        return one.second.report.is_report() || !one.second.can_run;
+      }))
+    awaits_reports_until_ = 0;
   if (host.report.has_activity()) host_ = node;
   if (position_of(host.report) <= position_of(newest_)) return;
   if (host.report.vm().boot_id() != newest_.vm().boot_id()) died_with_memory_.clear();
@@ -158,7 +177,9 @@ void VmFeed::lose(NodeId node) {
 }
 
 Sight VmFeed::sight() const {
+  if (node::true_boottime_now() < awaits_reports_until_) return {};
   Sight sight{.vm = newest_.has_vm() ? &newest_.vm() : nullptr};
+  if (is_client_) sight.guest.emplace().set_lease_until(kNever);
   for (const auto& [node, host] : hosts_) {
     const pb::GuestActivity& activity = host.report.activity();
     const bool is_later =
@@ -170,6 +191,11 @@ Sight VmFeed::sight() const {
   sight.has_lost_memory = !died_with_memory_.empty() &&
                           std::ssize(died_with_memory_) == newest_.vm().memory_hosts_size();
   return sight;
+}
+
+bool VmFeed::has_faults() const {
+  return std::ranges::any_of(hosts_,
+                             [](const auto& one) { return one.second.report.faults_size() != 0; });
 }
 
 node::Switchboard* VmFeed::faults_of(NodeId node) const {

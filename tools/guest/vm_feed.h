@@ -23,9 +23,10 @@ namespace failsim::cli::guest {
 class VmFeed {
  public:
   // Throws a Failure unless the cluster runs. `changed` is called after each report, in the order
-  // of the Raft log, because a shutdown can be over within a few reports.
+  // of the Raft log, because a shutdown can be over within a few reports. A client of `guest exec`
+  // has a node, and is followed as a VM that always runs there.
   VmFeed(boost::asio::io_context& io, ClusterDirectory directory, ClusterDescription description,
-         std::string vm_id, std::function<void()> changed);
+         std::string vm_id, NodeId client_node, std::function<void()> changed);
 
   // Call it when the supervisor says that a process has started, stopped, continued or ended.
   void follow_processes();
@@ -41,6 +42,8 @@ class VmFeed {
   NodeId host() const { return host_; }
   // Returns a copy of the faults that the node performs, or null if it has no process.
   node::Switchboard* faults_of(NodeId node) const;
+  bool has_faults() const;
+  bool is_running(NodeId node) const { return hosts_.contains(node) && hosts_.at(node).can_run; }
   bool does_volume_run() const { return does_volume_run_; }
 
  private:
@@ -59,14 +62,16 @@ class VmFeed {
   const ClusterDirectory directory_;
   const ClusterDescription description_;
   const std::string vm_id_;
+  const bool is_client_;
   const std::function<void()> changed_;
+  Time awaits_reports_until_;
   ProcessMark supervisor_;
   std::optional<Readable> supervisor_end_;
   boost::asio::steady_timer retry_;
   std::map<NodeId, Host> hosts_;
   bool does_volume_run_ = false;
   pb::HostReport newest_;
-  NodeId host_ = kNoNode;
+  NodeId host_;
   std::set<NodeId> died_with_memory_;
 };
 

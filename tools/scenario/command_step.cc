@@ -116,6 +116,7 @@ constexpr RefusedCommand kRefusedCommands[] = {
     {"upgrade", "all nodes of a scenario already run this release",
      "Rehearse a rolling restart with node stop and node start."},
     {"guest run", kHasNoPrograms, kUsePytest},
+    {"guest exec", kHasNoPrograms, kUsePytest},
     {"guest address", kHasNoPrograms, kUsePytest},
     {"guest logs", kHasNoPrograms, kUsePytest},
     {"guest stop", kHasNoPrograms, kUsePytest},

@@ -46,6 +46,24 @@ TEST_F(KeeperRulesTest, AnIdleProgramNeedsNoLookBeforeItsLeaseEnds) {
   EXPECT_EQ(rules_->next_deadline(), kHour);
 }
 
+TEST_F(KeeperRulesTest, OnlyTheFirstPartOfABlackoutHoldsPackets) {
+  begin();
+  EXPECT_EQ(rules_->flow(), Flow::kOpen);
+  const auto guest = std::exchange(sight_.guest, std::nullopt);
+  follow();
+  EXPECT_EQ(rules_->flow(), Flow::kSilent);
+  sight_.guest = guest;
+  vm_.set_is_migrating(true);
+  follow();
+  sight_.guest.reset();
+  follow();
+  vm_.set_is_migrating(false);
+  follow();
+  EXPECT_EQ(rules_->flow(), Flow::kHeld);
+  follow(rules_->next_deadline() - now_);
+  EXPECT_EQ(rules_->flow(), Flow::kSilent);
+}
+
 TEST_F(KeeperRulesTest, ABlackoutOnlyPauses) {
   begin();
   sight_.guest.reset();

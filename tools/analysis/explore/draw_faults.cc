@@ -230,7 +230,7 @@ void FaultDrawer::slow_link() {
     const Duration duration = lease(500 * kMillisecond, 6 * kSecond);
     const bool is_for_all = dice_.chance(50);
     return add("link-rate " + link() + " rate=" + std::to_string(kibibytes) + "KiB/s" +
-                   (is_for_all ? " class=all" : ""),
+                   (is_for_all ? "" : " class=data"),
                duration);
   }
   const Duration longest = dice_.time(2 * kMillisecond, 400 * kMillisecond);

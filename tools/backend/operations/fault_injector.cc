@@ -277,9 +277,7 @@ InjectedFault FaultsOnProcesses::plan(const fault::Order& order) {
       fault.parts = order.kind->in_processes.by_launcher ? std::vector<FaultPart>{{kNoNode, order}}
                                                          : parts_of_all_nodes(order);
   }
-  // Real processes ignore the class of a link-rate on the links of the volume.
-  const std::optional<Error> error = control::traffic_refused(order);
-  if (error && order.kind->effect != fault::Effect::kRate) fail(*error);
+  if (const auto error = control::traffic_refused(order)) fail(*error);
   if (!order.kind->lasts) leave_out_absent(fault);
   return fault;
 }

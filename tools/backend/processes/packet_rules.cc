@@ -33,9 +33,7 @@ Result<std::vector<Traffic>> classes_of(const Order& order, const Link& link) {
     if (only) return std::vector{*only};
     return std::vector{Traffic::kOther, Traffic::kHeartbeat, Traffic::kControl, Traffic::kData};
   }
-  const fault::Parameter* const parameter = fault::find_parameter(*order.kind, "class");
-  const bool is_chosen = parameter == nullptr || parameter->fallback != order.value("class");
-  if (only && is_chosen) return no_classes();
+  if (only) return no_classes();
   return std::vector{Traffic::kOther};
 }
 

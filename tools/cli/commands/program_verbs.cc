@@ -41,6 +41,16 @@ int run_in_guest(Context& context, const Arguments& arguments) {
   return 0;
 }
 
+int run_on_node(Context& context, const Arguments& arguments) {
+  if (!arguments.given("--on") || !arguments.given(kCommandArgument)) {
+    fail_usage("`failsim guest exec` needs a node, and a command after `--`.",
+               "Write it like: failsim guest exec --on node-1 -- redis-cli -h ADDRESS ping");
+  }
+  return guest::run_on_node(
+      context.client(), arguments.text("--on"), arguments.all(kCommandArgument),
+      [&context](const std::string& text) { context.output().message(text); });
+}
+
 int print_guest_address(Context& context, const Arguments& arguments) {
   const ProgramFolder folder = program_folder_in(context, arguments);
   const std::string address = folder.address(context.client());
@@ -109,11 +119,17 @@ std::vector<Verb> program_verbs() {
                "Let a crash tear the unsynced writes, and lose names until their "
                "directory is synced. The same seed and writes give the same result"),
         flag("--signals-only",
-             "Give the VM no disk of its own, for a machine that cannot provide one. No crash then "
-             "ends in an all-clear")},
+             "Give the VM no disk and network of its own, for a machine that cannot provide them. "
+             "No crash or partition then ends in an all-clear")},
        "  failsim guest run db --detach -- redis-server --bind '{address}'\n"
        "  failsim guest run web -- python3 -m http.server --bind '{address}'\n",
        run_in_guest},
+      {"guest exec",
+       "Run a command on a node's network, so that it reaches only the VMs that this node reaches",
+       {option("--on", "NODE", "The node whose side the command takes"),
+        repeated_positional(kCommandArgument, "After `--`: the command and its arguments")},
+       "  failsim guest exec --on node-1 -- redis-cli -h \"$(failsim guest address db)\" ping\n",
+       run_on_node},
       {"guest address",
        "Print the loopback address of a VM, on which its program can listen",
        {name},

@@ -22,6 +22,7 @@
 #include "tools/backend/cluster_file/cluster_input.h"
 #include "tools/backend/cluster_file/csv_records.h"
 #include "tools/guest/disk/undo_log.h"
+#include "tools/guest/network/network.h"
 #include "tools/guest/program_folder.h"
 #include "tools/scenario/scenario.h"
 
@@ -29,6 +30,7 @@ namespace failsim::cli {
 namespace {
 
 constexpr const char* kRefused = "refused";
+constexpr const char* kDropped = "further packets are dropped";
 constexpr const char* kOldestDurable = "the oldest changes become durable";
 constexpr const char* kOldestDiscarded = "the oldest are discarded";
 
@@ -85,6 +87,19 @@ std::vector<Limit> limits() {
        std::to_string(guest::kMostUnsyncedFiles), kOldestDurable},
       {"unsynced changes of names by a guest program", std::to_string(guest::kMostUnsyncedNames),
        kOldestDurable},
+      {"commands of `guest exec` at once", std::to_string(guest::kMostGuestAddresses), kRefused},
+      {"packets that faults delay or hold from one VM",
+       show_size(guest::kMostQueuedPerPeer) + " for each peer, " +
+           show_size(guest::kMostQueuedBytes) + " in all",
+       kDropped},
+      {"packets that wait for a stopped VM, in each direction", show_size(guest::kMostHeldBytes),
+       kDropped},
+      {"connections between a VM and this machine or beyond", std::to_string(guest::kMostRelays),
+       "further ones are reset"},
+      {"addresses and ports outside the cluster to which a guest program connects in one start",
+       std::to_string(guest::kMostDestinations), kDropped},
+      {"UDP peers of a VM outside the cluster", std::to_string(guest::kMostUdpPeers),
+       "the least recently used is forgotten"},
       {"files that the account names for a crash", std::to_string(DiskLoss::kMostNamed),
        "the others are counted"},
       {"retained starts of a guest program", std::to_string(ProgramStatus::kRunsKept),

@@ -12,7 +12,8 @@ struct Options {
   std::uint64_t seed = 1;              // of what is drawn at random
   std::optional<std::uint32_t> count;  // how often, instead of what the bench says
   bool is_short = false;               // what says enough in a minute
-  std::string lazyfs;                  // the path of that peer's program, or empty
+  std::string lazyfs;                  // These two are the paths of peers, or empty.
+  std::string toxiproxy;
 };
 
 void bench_migration(const Options& options, Report& report);
@@ -32,6 +33,7 @@ void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
 void bench_programs(const Options& options, Report& report);
 void bench_disk(const Options& options, Report& report);
+void bench_network(const Options& options, Report& report);
 void bench_busy_programs(const Options& options, Report& report);
 void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);

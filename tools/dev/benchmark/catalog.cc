@@ -48,6 +48,8 @@ std::vector<Bench> all_benches() {
        "a client's silence beside its VM's outage, and Redis in a VM beside Redis alone",
        Chosen::kByAll, bench_programs},
       {"disk", "databases on a VM's disk, beside the bare disk and LazyFS", Chosen::kByAll, bench_disk},
+      {"network", "Redis between VMs and from this machine, beside Toxiproxy", Chosen::kByAll,
+       bench_network},
       {"programs-busy", "the stops of a guest program beside two busy loops, for --count minutes",
        Chosen::kByName, bench_busy_programs},
       {"search", "the processor time of scenarios and seeds, beside the release 1bf982ad",

@@ -79,6 +79,8 @@ int main(int argc, char** argv) {
   app.add_option("--count", options.count, "How often, instead of what the bench says")
       ->check(CLI::Range(1U, 1'000'000U));
   app.add_option("--lazyfs", options.lazyfs, "The program of LazyFS, a peer of `disk`")->check(CLI::ExistingFile);
+  app.add_option("--toxiproxy", options.toxiproxy, "The server of Toxiproxy, a peer of `network`")
+      ->check(CLI::ExistingFile);
   app.add_flag("--short", options.is_short, "Fewer runs and cases, where a bench takes minutes");
   CLI::App* const comparing =
       app.add_subcommand("compare", "Say which differences of two results are beyond noise");

@@ -147,6 +147,17 @@ class Cluster:
         self.guests.append(Guest(self, started["vm"], started["address"]))
         return self.guests[-1]
 
+    def exec(self, node: str, command: Sequence[Word], **options: Any) -> subprocess.CompletedProcess[Any]:
+        """Runs a command on the network of a node, as `failsim guest exec` does. The keywords are those of `subprocess.run`.
+
+        By default, the output is captured as text, and an exit code other than 0 is no error.
+        """
+        if isinstance(command, str):
+            raise TypeError('The command must be a list of words, such as ["redis-cli", "ping"].')
+        words = [self._program, "--dir", str(self.directory), "guest", "exec", "--on", node, "--", *map(str, command)]
+        captures = not {"stdout", "stderr"} & options.keys()
+        return subprocess.run(words, **{"capture_output": captures, "text": True, **options})
+
     def wait(self, condition: str, timeout: float = 30, *, since: int | None = None) -> None:
         """Waits as `failsim wait` does. Raises TimeoutError after `timeout` seconds of the cluster's time."""
         __tracebackhide__ = True

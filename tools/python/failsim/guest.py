@@ -36,7 +36,7 @@ class Guest:
         """Waits until the program runs and listens on this TCP port. Raises TimeoutError after `timeout` seconds."""
         __tracebackhide__ = True
         deadline = time.monotonic() + timeout
-        # The kernel also accepts connections for a program that is paused, or about to be killed.
+        # With signals_only, the kernel also accepts connections for a program that is paused, or about to be killed.
         while not (self.status()["state"] == "running" and self._accepts(port)):
             if time.monotonic() > deadline:
                 raise TimeoutError(f"The program in {self.vm} is {self.status()['state']}, and does not listen on "
