@@ -86,7 +86,8 @@ blocked traffic and writes continue immediately, unless another fault also block
 A fault that matches no target is rejected. A fault on nodes is also rejected if it names a node that is down, and a
 subset or a site stands for those of its nodes that run. A fault on links includes the links of nodes that are down.
 Traffic on a link has one of three classes: `heartbeat`, `control` (Raft messages, requests and reports) or `data`
-(migrations). Traffic to the Cluster Shared Volume is not in any traffic class.
+(migrations). Traffic to the Cluster Shared Volume is not in any traffic class, and neither is
+[that of programs in VMs](guest-programs.md#the-network).
 
 ## Faults and restarts
 

@@ -59,7 +59,7 @@ constexpr std::array kElsewhere = {
     Elsewhere{"Network", "lost, duplicated, reordered or replayed messages",
               "link-loss all->all share=5%\nlink-duplicate all->all share=5%\n"
               "link-reorder all->all share=20% window=3s",
-              "these faults affect heartbeats, but can only delay a TCP stream"},
+              "these faults affect heartbeats and guest programs, but can only delay a TCP stream"},
     Elsewhere{"Network", "corruption, truncation", "link-corrupt node-1->node-2 share=1%", ""},
     Elsewhere{"Network", "bandwidth, rate", "link-rate node-1->node-2 rate=1MiB/s", ""},
     Elsewhere{"Network", "clog, hold, half-open connection", "link-hold node-1->node-2 for=5s", ""},

@@ -13,6 +13,7 @@ import threading
 import time
 from pathlib import Path
 
+import traffic
 from failsim import Cluster
 from figures import report
 from service import PORT
@@ -40,6 +41,16 @@ class Client:
                         time.sleep(0.001)
                     self.times.append(time.monotonic())
                     self.resets += 1
+            time.sleep(0.001)
+
+    def also_ask_with_udp(self, address):
+        """After a silence, TCP waits for its next retransmission."""
+        link = traffic.opened("udp", address, PORT, 0.001)
+        while not self.is_done:
+            with contextlib.suppress(OSError):
+                link.send(b"x")
+                link.recv(1)
+                self.times.append(time.monotonic())
             time.sleep(0.001)
 
     def wait_for_replies(self):
@@ -90,7 +101,7 @@ def measure_rows(cluster, client):
         ("quick migration", lambda: cluster.failsim("migrate", "db", "--type", "quick"), 0, 0),
         ("hung guest", lambda: between("guest hang", "guest recover"), 0, 0),
         ("frozen host", lambda: for_a_while("freeze OWNER", 1), 0, 0),
-        ("expired lease", without_lease, 0, 0),
+        ("expired lease", without_lease, 0, 1),
         ("stalled disk", lambda: for_a_while("volume-stall", 4), WAIT_THRESHOLD_MS, 0),
         ("wait for pages", post_copy_wait, WAIT_THRESHOLD_MS, 0),
         ("killed host", lambda: for_a_while("kill OWNER", 1), 0, 1),
@@ -115,25 +126,6 @@ def measure_migrations(cluster, client):
     guest = statistics.median(result["downtime_ms"] for result in results)
     report("live migrations", "guest_pause_p50", guest, "ms")
     report("live migrations", "client_pause_p50", round(statistics.median(silences), 1), "ms", guest + 5)
-
-
-def measure_redis(cluster):
-    def throughput(address):
-        until(lambda: subprocess.run(["redis-cli", "-h", address, "ping"], capture_output=True).returncode == 0, "Redis replied")
-        printed = subprocess.check_output(["redis-benchmark", "-h", address, "-t", "set", "-n", "100000", "--csv"], text=True)
-        return float(printed.splitlines()[-1].split(",")[1].strip('"'))
-
-    address = cluster.failsim("guest", "address", "db")["address"]
-    command = ["redis-server", "--bind", address, "--save", ""]
-    alone, in_vm = [], []
-    for _ in range(5):
-        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as server:
-            alone.append(throughput(address))
-            server.terminate()
-        with cluster.guest("db", command):
-            in_vm.append(throughput(address))
-    report("Redis alone", "throughput", statistics.median(alone), "requests/s")
-    report("Redis in a VM", "throughput", statistics.median(in_vm), "requests/s")
 
 
 def measure_idle_programs(cluster):
@@ -181,10 +173,10 @@ def main():
         if minutes:
             return measure_busy_machine(cluster, minutes)
         cluster.failsim("property", "set", "group/db", "FailoverThreshold", 1000)
-        measure_redis(cluster)
         with cluster.guest("db", Service().command) as db:
             client = Client(db.address)
             measure_migrations(cluster, client)
+            traffic.in_background(client.also_ask_with_udp, db.address)
             measure_rows(cluster, client)
             client.is_done = True
         measure_idle_programs(cluster)

@@ -72,8 +72,8 @@ Flow KeeperRules::flow_for(Time now, const Sight& sight) {
   if (!has_program_) return sight.guest && is_own_boot(*sight.guest) ? Flow::kOpen : Flow::kSilent;
   if (!paused_at_) return Flow::kOpen;
   // The end of a migration can be reported before the guest's first step on the target.
-  const bool is_blackout =
-      flow_ == Flow::kHeld || (flow_ == Flow::kOpen && sight.vm != nullptr && sight.vm->is_migrating());
+  const bool is_blackout = flow_ == Flow::kHeld || (flow_ == Flow::kOpen && sight.vm != nullptr &&
+                                                    sight.vm->is_migrating());
   const bool is_held = is_blackout && is_before(now, *paused_at_ + kLongestHold);
   return is_held ? Flow::kHeld : Flow::kSilent;
 }

@@ -9,6 +9,7 @@ services:
       - "127.0.0.1:7443-7445:7443-7445"       # the HTTP API of each node
     devices:                                  # Only `failsim guest run` needs these.
       - /dev/fuse
+      - /dev/net/tun
     security_opt:
       - seccomp=unconfined
       - apparmor=unconfined

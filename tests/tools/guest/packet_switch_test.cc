@@ -15,7 +15,8 @@ class PacketSwitchTest : public testing::Test {
  protected:
   PacketSwitchTest() {
     for (NodeId node = 1; node <= 3; ++node)
-      boards_.emplace_back([this] { return now_; }, node).set_place(node, {1, 2, 3}, {.networks = 2});
+      boards_.emplace_back([this] { return now_; }, node)
+          .set_place(node, {1, 2, 3}, {.networks = 2});
   }
 
   // Each node takes the fault if it has a part in it.

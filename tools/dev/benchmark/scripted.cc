@@ -68,7 +68,9 @@ void bench_network(const Options& options, Report& report) {
 
 void bench_busy_programs(const Options& options, Report& report) {
   const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
-  report_figures({kProgramsRunner, beside("failsim"), "--measure", "programs", std::to_string(minutes)}, report);
+  report_figures(
+      {kProgramsRunner, beside("failsim"), "--measure", "programs", std::to_string(minutes)},
+      report);
 }
 
 }  // namespace failsim::bench

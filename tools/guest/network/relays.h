@@ -16,7 +16,7 @@
 namespace failsim::cli::guest {
 
 // A further connection is reset.
-inline constexpr std::size_t kMostRelays = 16384;
+inline constexpr std::size_t kMostRelays = 4096;
 
 using Socket = boost::asio::ip::tcp::socket;
 
