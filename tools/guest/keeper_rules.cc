@@ -15,6 +15,9 @@ constexpr Duration kFirstReports = kSecond;
 constexpr Duration kReportEvery = 200 * kMillisecond;
 // A crash takes a moment, and a second one must not strike the next boot.
 constexpr Duration kCrashEvery = 2 * kSecond;
+// Linux gives a signal to the main thread, unless it is stopped or another one is just resuming.
+// Many programs rely on that.
+constexpr Duration kResumption = 50 * kMillisecond;
 // By then, TCP has sent a segment again.
 constexpr Duration kLongestHold = 250 * kMillisecond;
 // If the guest still runs by then, the reset was refused.
@@ -97,6 +100,10 @@ void KeeperRules::follow_program(Time now, const Sight& sight) {
     const bool has_just_run = !paused_at_ || now - *paused_at_ < kShortestShutdown;
     ask_to_end(now, Ending::kShutdown, has_just_run ? kShortestShutdown : 0);
   }
+  if (terminates_at_ && !is_before(now, *terminates_at_)) {
+    terminates_at_.reset();
+    steps_.push_back({KeeperStep::Kind::kTerminate});
+  }
   if (!has_crashed_ && is_before(now, grace_until_)) return set_paused(now, false);
   if (asked_to_end_ == Ending::kShutdown && phase == Standing::BOOTED && is_same_boot)
     asked_to_end_ = Ending::kNone;  // The shutdown was canceled.
@@ -138,8 +145,8 @@ void KeeperRules::start(Time now, const pb::GuestActivity& guest) {
 
 void KeeperRules::ask_to_end(Time now, Ending ending, Duration grace) {
   asked_to_end_ = ending;
-  grace_until_ = now + grace;
-  steps_.push_back({KeeperStep::Kind::kTerminate});
+  terminates_at_ = now + (paused_at_ && grace != 0 ? kResumption : 0);
+  grace_until_ = *terminates_at_ + grace;
 }
 
 void KeeperRules::set_paused(Time now, bool is_paused) {
@@ -159,6 +166,7 @@ void KeeperRules::forget_program(Ending ending) {
   has_program_ = has_shut_down_ = has_crashed_ = false;
   paused_at_.reset();
   asked_to_end_ = Ending::kNone;
+  terminates_at_.reset();
   grace_until_ = 0;
 }
 

@@ -117,6 +117,7 @@ class KeeperRules {
   std::optional<Time> paused_at_;
   Ending asked_to_end_ = Ending::kNone;
   Ending must_kill_ = Ending::kNone;
+  std::optional<Time> terminates_at_;
   Time grace_until_ = 0;  // After SIGTERM, the program runs until then, whatever its guest does.
   std::optional<Time> spared_at_;
   bool has_shut_down_ = false;

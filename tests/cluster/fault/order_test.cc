@@ -74,7 +74,7 @@ TEST(Orders, ComeBackFromTheirText) {
            "isolate minority class=heartbeat survivable",
            "link-cut node-1->volume",
            "link-loss one<->all share=2.5%",
-           "link-rate leader->all rate=64KiB/s class=all",
+           "link-rate leader->all rate=64KiB/s class=data",
            "clock-jump all by=-30s",
            "clock-drift node-3 ppm=200 direction=slow",
            "disk-fail node-1 error=ENOSPC after=64MiB",

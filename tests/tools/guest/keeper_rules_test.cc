@@ -138,7 +138,8 @@ TEST_F(KeeperRulesTest, AStoppedProgramRunsForItsGraceEvenIfItsGuestIsPaused) {
   sight_.guest.reset();
   follow();
   rules_->ask_to_stop();
-  EXPECT_EQ(follow(), (Steps{{kTerminate}, {kResume}}));
+  EXPECT_EQ(follow(), Steps{{kResume}});
+  EXPECT_EQ(follow(rules_->next_deadline() - now_), Steps{{kTerminate}});
   EXPECT_EQ(follow(kStopGrace), (Steps{{kKill, kStopped, !kLoses}}));
 }
 
