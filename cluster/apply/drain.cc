@@ -12,6 +12,7 @@
 #include "cluster/apply/migration_failure.h"
 #include "cluster/apply/node.h"
 #include "cluster/apply/volume.h"
+#include "cluster/migration/deadlines.h"
 #include "cluster/state/attempts.h"
 #include "cluster/state/drain_status.h"
 #include "cluster/state/object_name.h"
@@ -64,9 +65,11 @@ std::optional<Error> pause_refused(const ClusterState& state,
         Code::kNodePaused, node->name() + " is already paused.",
         "Add --drain to move its VMs away, or run 'failsim node resume " + node->name() + "'."};
   }
-  if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline())) {
+  if (!request.drain() && (request.target() != kNoNode || request.force() || request.offline() ||
+                           request.blackout_ns() != 0)) {
     return Error{Code::kInvalidParameter, "These options apply only to a drain.", "Add --drain."};
   }
+  if (auto error = blackout_refused(request.blackout_ns())) return error;
   // A node that is shutting down leaves in any case, so its VMs are better moved first.
   if (request.drain() && !request.until_start()) {
     if (auto error = degraded_space_refusal(state, *node)) return error;
@@ -135,6 +138,7 @@ void apply_pause_node(Change& change, const pb::Request::PauseNode& request) {
     drain.set_target(request.target());
     drain.set_force(request.force());
     drain.set_stops(request.offline());
+    drain.set_blackout_ns(request.blackout_ns());
   } else {
     change.complete(task, VMTaskResult::kSuccess);
   }
@@ -189,7 +193,7 @@ void apply_drain_step(Change& change, const pb::Command::DrainStep& command) {
 
 // Asked for by the leader. What stands against a drain now may be gone later: then it asks again.
 void apply_move(Change& change, const pb::Command::Move& command) {
-  const pb::Request::Migrate& migrate = command.migrate();
+  pb::Request::Migrate migrate = command.migrate();
   const pb::Vm* found = change.state().group(migrate.vm());
   if (found == nullptr || !same_epoch(found->epoch(), command.epoch())) return change.too_late();
   const bool is_called_off =
@@ -206,6 +210,9 @@ void apply_move(Change& change, const pb::Command::Move& command) {
     vm.set_moved_by(before);
     return change.put(std::move(vm));
   }
+  const Duration blackout = command.trigger() == pb::TRIGGER_DRAIN
+                                ? change.state().node(found->owner())->drain().blackout_ns()
+                                : 0;
   // A forced drain turns off a VM that it cannot migrate.
   if (command.trigger() == pb::TRIGGER_DRAIN && migrate.type() == pb::MOVE_TURN_OFF) {
     report_undrained_vm(change, *found);
@@ -219,6 +226,7 @@ void apply_move(Change& change, const pb::Command::Move& command) {
     note_failover(vm, change.state().policy_time());
     change.put(std::move(vm));
   }
+  if (blackout != 0) migrate.mutable_parameters()->set_blackout_ns(blackout);
   apply_migrate(change, migrate, command.trigger());
   change.applied().reply.reset();
 }

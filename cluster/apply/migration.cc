@@ -23,8 +23,8 @@ namespace {
 
 // The job has just entered its phase.
 void set_phase_deadline(Change& change, pb::MigrationJob& job) {
-  job.set_phase_deadline_ns(phase_deadline(*migration_state_of(job.phase()),
-                                           phase_times(change.state()), change.cluster_time(),
+  const PhaseTimes times = phase_times(change.state()).with_blackout(job.parameters().blackout_ns());
+  job.set_phase_deadline_ns(phase_deadline(*migration_state_of(job.phase()), times, change.cluster_time(),
                                            job.started_ns(), job.parameters().timeout_ns()));
 }
 

@@ -77,6 +77,7 @@ enum class ReasonId : std::uint8_t {
   kVmHung,
   kVmApplicationFailed,
   kVmProgramGone,
+  kVmProgramNotReady,
   kVmProgramSpared,
   kVmMemoryCorrupt,
   kVmDisconnected,

@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
+#include "cluster/base/error.h"
 #include "cluster/base/time.h"
 #include "cluster/migration/migration_state.h"
 
@@ -15,6 +17,11 @@ inline constexpr Duration kStreamSilenceLimit = 30 * kSecond;
 
 // The cluster properties that apply to the phases. A timeout of 0 is no limit.
 struct PhaseTimes {
+  // A requested blackout does not count against the Move phase.
+  PhaseTimes with_blackout(Duration blackout) const {
+    return {setup_time, setup_timeout, move_timeout == 0 ? 0 : move_timeout + blackout};
+  }
+
   Duration setup_time = 0;     // MigrationSetupTime
   Duration setup_timeout = 0;  // MigrationSetupTimeout, which counts from the end of `setup_time`
   Duration move_timeout = 0;   // MigrationMoveTimeout
@@ -28,5 +35,11 @@ Time phase_deadline(MigrationState phase, const PhaseTimes& times, Time now, Tim
 // Returns the name of the option or property from which a phase has its `deadline`.
 std::string_view limit_of_deadline(MigrationState phase, Time deadline, Time started,
                                    Duration timeout);
+
+inline std::optional<Error> blackout_refused(Duration blackout) {
+  if (blackout >= 0 && blackout <= kHour) return std::nullopt;
+  return Error{Code::kInvalidParameter, "A blackout can last at most an hour.",
+               "Choose a shorter one."};
+}
 
 }  // namespace failsim

@@ -37,7 +37,8 @@ void MigrationTimeline::Migration::step(Time now) {
     memory.execute(kMoveAgreementTime);
     paused_at = now;
     deadline =
-        phase_deadline(MigrationState::kMove, plan.times, now, started_at, plan.settings.timeout);
+        phase_deadline(MigrationState::kMove, plan.times.with_blackout(plan.settings.blackout), now,
+                       started_at, plan.settings.timeout);
     const bool is_post_copy = forecast.ends_with == PrecopyDecision::kPostCopy;
     return enter(is_post_copy ? Stage::kHandover : Stage::kLastPages, now);
   }
@@ -94,7 +95,7 @@ void MigrationTimeline::Migration::enter(Stage next, Time now) {
       next_at = now + kMoveAgreementTime;
       return;
     case Stage::kHandover:
-      next_at = now + kHandoverTime;
+      next_at = std::max(now + kHandoverTime, paused_at + plan.settings.blackout);
       return;
     case Stage::kPostCopy:
       deadline = 0;  // The deadline of post-copy allows at least twice the time that it takes.

@@ -42,6 +42,7 @@ PrecopySettings settings_of(const pb::MigrationParameters& parameters) {
   settings.max_downtime = parameters.max_downtime_ns();
   if (parameters.max_rounds() > 0) settings.max_rounds = parameters.max_rounds();
   settings.timeout = parameters.timeout_ns();
+  settings.blackout = parameters.blackout_ns();
   settings.max_bytes = parameters.max_bytes();
   settings.on_no_convergence = parameters.on_no_convergence();
   ThrottleSteps& steps = settings.throttle;

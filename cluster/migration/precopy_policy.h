@@ -34,6 +34,10 @@ struct PrecopySettings {
   std::uint64_t max_bytes = 0;  // sent, of pre-copy; 0 = any number
   pb::OnNoConvergence on_no_convergence = pb::NO_CONVERGENCE_GO_ON;
   ThrottleSteps throttle;
+  Duration blackout = 0;  // The target keeps the guest paused for at least this long.
+
+  // A longer pause needs an explanation.
+  Duration expected_pause() const { return downtime_limit + blackout; }
 };
 
 // What the parameters of a migration ask for; 0 is the default of a downtime limit, a round count

@@ -6,6 +6,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/migration/bandwidth.h"
+#include "cluster/migration/deadlines.h"
 #include "cluster/migration/precopy.h"
 #include "cluster/state/migration_check.h"
 #include "cluster/state/migration_costs.h"
@@ -29,6 +30,7 @@ std::optional<Error> parameters_refused(const pb::MigrationParameters& parameter
     return bad("The time limits of a migration cannot be negative.",
                "Leave the limit out, or give a positive one.");
   }
+  if (auto error = blackout_refused(parameters.blackout_ns())) return error;
   if (const std::uint64_t limit = parameters.bandwidth_bytes_per_second(); limit != 0) {
     if (auto error = bandwidth_refused(limit)) return error;
   }
@@ -118,6 +120,8 @@ std::optional<Error> migration_refused(const ClusterState& state,
   }
   if (vm == nullptr) return no_such_vm(request.vm());
   if (const auto error = parameters_refused(request.parameters())) return error;
+  if (request.parameters().blackout_ns() != 0 && request.type() != pb::MOVE_LIVE)
+    return Error{Code::kInvalidParameter, "Only a live migration has a blackout.", "Leave out --type."};
   const auto failed = failed_checks(state, *vm, request);
   const bool begins = failed.empty() || (may_fail_in_setup && fails_in_setup(failed));
   if (!begins) return joined(failed);

@@ -115,7 +115,7 @@ void Guest::report_resumed(Time now) {
   report.attempt = resumed_->attempt;
   report.status = pb::TRANSFER_RESUMED;
   resumed_->statistics.set_downtime_ns(now - resumed_->frozen_at);
-  const Duration limit = settings_of(resumed_->parameters).downtime_limit;
+  const Duration limit = settings_of(resumed_->parameters).expected_pause();
   if (now - resumed_->frozen_at > limit) {
     resumed_->statistics.set_downtime_cause(downtime_cause(now, limit));
   }

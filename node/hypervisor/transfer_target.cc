@@ -148,6 +148,10 @@ bool TransferTarget::receive() {
 bool TransferTarget::hold() {
   TargetStreams::Received& received = streams_->received();
   Image image = image_of(received.release);
+  for (const Time until = image.frozen_at + order_.parameters.blackout_ns(); boottime_now() < until;) {
+    if (dropped()) return false;
+    signal_.wait(until);
+  }
   if (site_.image_fault && memory_.get().is_mapped()) site_.image_fault(memory_.get());
   if (order_.parameters.verify() == pb::VERIFY_BEFORE_RESUME && !received.missing) {
     image.check = check_all(*received.state);

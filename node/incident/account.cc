@@ -123,6 +123,15 @@ Account account_of(const Evidence& evidence, std::int64_t since_ns, std::int64_t
   }
   std::ranges::stable_sort(account.incidents, {}, &Incident::start_ns);
   account.notes = limits_of(evidence, inquiry.history(), since_ns);
+  std::vector<std::string> unwatched;
+  for (const ProgramStatus& program : evidence.programs) {
+    if (!program.has_healthcheck && program.state != ProgramStatus::State::kEnded)
+      unwatched.push_back(program.vm);
+  }
+  if (!unwatched.empty()) {
+    account.notes.push_back("failsim did not look at the service in " + first_few(unwatched) +
+                            ", because `guest run` has no --healthcheck.");
+  }
   conclude(account, evidence);
   return account;
 }

@@ -121,6 +121,10 @@ json::object encoded_program(const ProgramStatus& program) {
           {"pauses", program.pauses},
           {"runs", std::move(runs)},
           {"cut_offs", std::move(cut_offs)},
+          {"has_healthcheck", program.has_healthcheck},
+          {"is_healthy", program.is_healthy},
+          {"restarts", program.restarts},
+          {"syncs", program.syncs},
           {"is_detached", program.is_detached},
           {"doubt", program.doubt},
           {"is_abandoned", program.is_abandoned}};
@@ -145,6 +149,7 @@ ProgramStatus decoded_program(const json::value& object) {
     if (run.as_object().contains("crashed_at_sync"))
       read_field(run, "crashed_at_sync", program.runs.back().crashed_at_sync);
   }
+  program.is_healthy = true;
   if (!object.as_object().contains("is_detached")) return program;  // It is of format 14.
   for (const json::value& one : object.at("cut_offs").as_array()) {
     CutOff& cut = program.cut_offs.emplace_back(CutOff{time_field(one, "time_ns")});
@@ -152,6 +157,10 @@ ProgramStatus decoded_program(const json::value& object) {
     read_field(one, "from", cut.from);
     read_field(one, "to", cut.to);
   }
+  read_field(object, "has_healthcheck", program.has_healthcheck);
+  read_field(object, "is_healthy", program.is_healthy);
+  read_field(object, "restarts", program.restarts);
+  read_field(object, "syncs", program.syncs);
   read_field(object, "is_detached", program.is_detached);
   read_field(object, "doubt", program.doubt);
   read_field(object, "is_abandoned", program.is_abandoned);

@@ -54,6 +54,7 @@ std::vector<Setting> settings_of_phase(const History& history, const pb::Migrati
   if (phase == "Setup" && job.setup_ns() != 0)
     return {{"MigrationSetupTime", span_text(job.setup_ns())}};
   if (phase == "Move") {
+    if (given.blackout_ns() != 0) return {{"--blackout", span_text(given.blackout_ns())}};
     if (job.statistics().forced_switch() &&
         job.statistics().rounds() >= settings_of(given).max_rounds)
       return {{"--max-rounds", std::to_string(settings_of(given).max_rounds)}};

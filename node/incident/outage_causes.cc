@@ -404,7 +404,7 @@ Draft& Inquiry::cause_of_blackout(const Role& vm, const pb::Outage& outage) {
   const pb::Task* task = state_.task(outage.job());
   const Duration length = history_.plain_time(end_of(outage)) - history_.plain_time(start);
   const bool is_normal =
-      task == nullptr || length <= settings_of(task->job().parameters()).downtime_limit;
+      task == nullptr || length <= settings_of(task->job().parameters()).expected_pause();
   if (is_normal && !outage.restarted()) return *job.origin;
   for (const NodeId node : {job.link.second, job.link.first}) {
     if (const auto* absence = absences_.first_within(object_of(node), start, end_of(outage)))

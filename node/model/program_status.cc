@@ -72,6 +72,13 @@ std::vector<diagnosis::ProgramProblem> problems_of(const std::vector<ProgramStat
     if (has_exited)
       add(ReasonId::kVmProgramGone,
           "The program " + program.name + " " + program.runs.back().outcome() + ".");
+    if (program.state == ProgramStatus::State::kRunning && !program.is_healthy) {
+      const bool has_failed = !program.runs.empty() && program.runs.back().has_failed();
+      add(ReasonId::kVmProgramNotReady,
+          "The program " + program.name +
+              (has_failed ? " " + program.runs.back().outcome() + ", and is started again."
+                          : " does not pass its healthcheck."));
+    }
     if (!program.doubt.empty()) add(ReasonId::kVmProgramSpared, program.doubt);
   }
   return problems;

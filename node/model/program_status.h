@@ -78,6 +78,8 @@ struct ProgramStatus {
   static constexpr std::size_t kRunsKept = 16;
   static constexpr std::size_t kCutOffsKept = 512;
 
+  bool is_ready() const { return state == State::kRunning && is_healthy; }
+
   std::string vm_id;
   std::string vm;
   std::string name;  // This is the name of the executable file.
@@ -87,6 +89,11 @@ struct ProgramStatus {
   std::uint64_t pauses = 0;
   std::vector<ProgramRun> runs = {};  // The oldest comes first.
   std::vector<CutOff> cut_offs = {};  // The oldest comes first.
+  bool has_healthcheck = false;
+  // The program has passed its latest healthcheck, or needs none. This is kept during a pause.
+  bool is_healthy = false;
+  std::uint64_t restarts = 0;  // So many of its starts followed a failure, with `--restart`.
+  std::uint64_t syncs = 0;     // This counts since the boot, until the keeper was last called.
   bool is_detached = false;
   // This sentence says that a fault was kinder to the program than a real one. It is usually empty.
   std::string doubt = {};

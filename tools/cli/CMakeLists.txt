@@ -29,6 +29,7 @@ add_library(failsim_cli STATIC
   side_by_side.cc
   status_text.cc
   stored_vm.cc
+  service_option.cc
   sweep_options.cc
   targets.cc
   verb.cc

@@ -244,6 +244,10 @@ std::vector<Argument> up_arguments() {
           "from CSV files; repeat the option for each (see docs/reference/cluster-file.md)"),
       column_option(),
       option(
+          "--service", "FILE",
+          "Start the services of this file in VMs, also in a cluster that runs already, and wait "
+          "until they are ready (see docs/reference/services.md)"),
+      option(
           "--on", "BACKEND",
           "`processes` runs real processes. `virtual` simulates the whole cluster in one process, "
           "skips time while a client waits, and keeps only its logs and events after `down`",

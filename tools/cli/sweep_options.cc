@@ -13,6 +13,7 @@
 #include "tools/cli/build_commit.h"
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
+#include "tools/cli/service_option.h"
 
 namespace failsim::cli {
 namespace {
@@ -36,6 +37,9 @@ std::vector<Argument> sweep_run_arguments() {
       option("--script", "FILE",
              "Run this PowerShell file in a sandbox that emulates Windows, with a copy of its "
              "folder"),
+      option("--service", "FILE",
+             "Test the services of this file in VMs, with its workload and its check, instead of a "
+             "program (see docs/reference/services.md)"),
       option("--run-on", "NODE", "Run the script on this node instead of a management computer"),
       option("--mocks", "FILE",
              "Load the functions of this PowerShell file into every PowerShell of the run, as "
@@ -45,7 +49,7 @@ std::vector<Argument> sweep_run_arguments() {
           "Answer the prompts that contain PROMPT, or the other prompts in order; may be repeated"),
       option("--on", "BACKEND",
              "`virtual` skips time while the program waits, and `processes` runs real processes "
-             "(default: virtual)")};
+             "(default: virtual, but processes for --service)")};
   std::ranges::move(sweep_cluster_arguments(), std::back_inserter(arguments));
   arguments.insert(
       arguments.end(),
@@ -66,7 +70,8 @@ std::vector<Argument> sweep_run_arguments() {
                        "harm or an expected refusal; may be repeated"),
        option("--timeout", "DURATION",
               "The program fails unless it ends within this time, on the cluster's clock. The "
-              "default limit only makes a run inconclusive"),
+              "default limit only makes a run inconclusive. A service gets this long to start and "
+              "to recover"),
        option("--for", "DURATION",
               "How long the fault of a case lasts (default: 3 s, or longer for some faults; see "
               "docs/reference/sweep.md)")});
@@ -108,8 +113,27 @@ void refuse_placeholders(const Arguments& arguments) {
   }
 }
 
+void read_services(const Arguments& arguments, sweep::Options& options) {
+  for (const std::string name :
+       {"--script", "--run-on", "--mocks", "--answer", "--winrm", "--expect", "--always", "--check",
+        "--rerun", "--interrupt", "--twice", "--pairs", "--baseline", kCommandArgument}) {
+    if (!arguments.given(name)) continue;
+    fail_usage(
+        "--service cannot be combined with " + (name.starts_with("--") ? name : "a command") + ".",
+        "Leave one of them out.");
+  }
+  if (arguments.text("--on") == "virtual")
+    fail_usage("Services need real time, so they cannot run with --on virtual.", "Leave it out.");
+  options.service = sweep::read_service_file(arguments.text("--service"));
+  if (options.service->workload.empty() || options.service->check.empty()) {
+    fail_usage(arguments.text("--service") + " needs the keys workload and check for a verdict.",
+               "Without them, only `failsim up --service` can use it.");
+  }
+}
+
 void read_program(const Arguments& arguments, const std::string& verb, sweep::Options& options) {
   refuse_placeholders(arguments);
+  if (arguments.given("--service")) return read_services(arguments, options);
   options.secrets->add_from_arguments(arguments.all(kCommandArgument));
   for (const std::string& answer : arguments.all("--answer")) {
     const std::size_t equals = answer.find('=');
@@ -125,7 +149,7 @@ void read_program(const Arguments& arguments, const std::string& verb, sweep::Op
   options.command = arguments.all(kCommandArgument);
   if (options.command.empty()) {
     fail_usage(
-        "`failsim " + verb + "` needs --script, or a command after `--`.",
+        "`failsim " + verb + "` needs --script, --service, or a command after `--`.",
         "Write it like: failsim " + verb + " --import cluster.yaml --script Patch-Cluster.ps1");
   }
   if (arguments.given("--run-on"))
@@ -133,11 +157,13 @@ void read_program(const Arguments& arguments, const std::string& verb, sweep::Op
 }
 
 // Every cluster has the same seed, so the IDs in requests are the same in every run.
-Arguments as_arguments_of_up(Arguments arguments) {
-  if (!arguments.given("--on")) arguments.set("--on", {"virtual"});
+Arguments as_arguments_of_up(Arguments arguments,
+                             const std::optional<sweep::ServiceFile>& services) {
+  if (!arguments.given("--on")) arguments.set("--on", {services ? "processes" : "virtual"});
+  if (services) arguments = with_nodes_for(*services, arguments);
   if (arguments.flag("--no-realistic") && arguments.flag("--realistic"))
     fail_usage("--no-realistic contradicts --realistic.", "Give one of them.");
-  if (!arguments.flag("--no-realistic")) arguments.set("--realistic", {});
+  if (!arguments.flag("--no-realistic") && !services) arguments.set("--realistic", {});
   if (arguments.flag("--no-realistic") && !arguments.given("--profile"))
     arguments.set("--profile", {std::string(kFastProfile)});
   if (arguments.given("--winrm")) arguments.set("--winrm", {"0"});
@@ -178,7 +204,7 @@ void read_cluster(Context& context, Arguments arguments, sweep::Options& options
   if (!arguments.given("--name")) arguments.set("--name", {file ? file->name : "failsim"});
   LaunchOptions launch = launch_options(context, arguments);
   if (arguments.given("--run-on")) check_run_on(arguments.text("--run-on"), launch.birth, file);
-  launch.intercepts = true;
+  launch.intercepts = !options.service;
   options.is_virtual = launch.birth.is_virtual;
   if (options.is_virtual)
     launch.make_backend = virtual_backend_factory(sweep::make_invariant_probe);
@@ -223,7 +249,7 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
   options.runs = arguments.text("--report");
   options.replay = replay_words(context, arguments, *options.secrets);
   options.build = std::string(FAILSIM_VERSION " ").append(build_commit());
-  read_cluster(context, as_arguments_of_up(arguments), options);
+  read_cluster(context, as_arguments_of_up(arguments, options.service), options);
   return options;
 }
 

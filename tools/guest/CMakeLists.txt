@@ -8,10 +8,12 @@ add_library(guest STATIC
   computer.cc
   guest_program.cc
   init.cc
+  init_loop.cc
   keeper.cc
   keeper_rules.cc
   program_folder.cc
   program_record.cc
+  service_manager.cc
   sync_gate.cc
   terminal.cc
   trapped_calls.cc

@@ -19,6 +19,8 @@ Computer::Computer(boost::asio::io_context& io, const BootPlan& plan, Devices de
       directory_(plan.directory) {
   try {
     boot(plan);
+    news_.emplace(io, FileDescriptor(::fcntl(channel_.get(), F_DUPFD_CLOEXEC, 0)),
+                  [this] { take_news(); });
   } catch (...) {
     end(false);
     throw;
@@ -71,8 +73,24 @@ void Computer::take_call(const CallNotice& notice, const TrappedCalls::Answer& a
   });
 }
 
+void Computer::take_news() {
+  std::optional<ChannelMessage> message = receive_message(channel_.get());
+  if (!message) return news_.reset();
+  const std::string& text = message->text;
+  if (text == boot_message::kTraps || text == boot_message::kCheckTraps) {
+    (text == boot_message::kTraps ? traps_ : check_traps_)
+        .emplace(io_, std::move(message->file), std::bind_front(&Computer::take_call, this));
+  } else if (text.starts_with(boot_message::kChecked) || text.starts_with(boot_message::kExited)) {
+    devices_.take_news(text);
+  }
+}
+
+void Computer::tell(const char* order) const {
+  send_message(channel_.get(), order);
+}
+
 void Computer::terminate() const {
-  send_message(channel_.get(), boot_message::kShutdown);
+  tell(boot_message::kShutdown);
   for (const pid_t process : descendants_of(init_)) ::kill(process, SIGTERM);
 }
 
@@ -96,12 +114,14 @@ std::optional<int> Computer::reap() {
 std::optional<DiskLoss> Computer::end(bool has_crashed) {
   if (init_ != 0) pause_->begin();
   if (disk_) disk_->abort_syncs();
+  news_.reset();
   channel_ = FileDescriptor();
   while (init_ != 0) {
     const pid_t task = ::waitpid(-1, nullptr, __WALL);
     if (task == init_ || task < 0) init_ = 0;
   }
   traps_.reset();
+  check_traps_.reset();
   const std::unique_ptr<Disk> disk = std::move(disk_);
   return disk ? disk->close(has_crashed, directory_) : std::nullopt;
 }

@@ -96,6 +96,8 @@ KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detac
   const ProgramFolder folder = ProgramFolder::of_vm(client, options.vm);
   const std::string address = folder.address(client);
   for (std::string& word : boot.command) boost::replace_all(word, "{address}", address);
+  boot.healthcheck = boost::replace_all_copy(options.healthcheck, "{address}", address);
+  boot.restarts = options.restarts;
   boot.environment = {{"FAILSIM_GUEST_ADDRESS", address}, {"FAILSIM_GUEST_NAME", folder.vm()}};
   boot.vm_number = static_cast<std::uint8_t>(std::stoi(address.substr(address.rfind('.') + 1)));
   choose_isolation(boot, options, client.description());
@@ -106,6 +108,7 @@ KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detac
   ProgramStatus status{folder.vm_id(), folder.vm(),
                        as_one_line(fs::path(options.command.front()).filename().string()), address};
   status.is_detached = is_detached;
+  status.has_healthcheck = !options.healthcheck.empty();
   const bool has_failed =
       former.is_detached && !former.runs.empty() && former.runs.back().has_failed();
   return {.folder = folder,

@@ -13,6 +13,8 @@ namespace failsim::cli::guest {
 struct ProgramOptions {
   std::string vm;
   std::vector<std::string> command;   // "{address}" stands for the VM's loopback address.
+  std::string healthcheck = {};       // This is a line for sh, which may have "{address}", too.
+  bool restarts = false;              // The program is started again if it fails.
   std::vector<fs::path> shares = {};  // These folders bypass the disk.
   std::optional<std::uint64_t> disk_seed = {};
   bool is_signals_only = false;

@@ -1,28 +1,23 @@
 #include "tools/guest/init.h"
 
 #include <csignal>
-#include <cstring>
 #include <ctime>
 #include <fstream>
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
-#include <sys/signalfd.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "node/base/system_calls.h"
 #include "tools/backend/program/host_capabilities.h"
-#include "tools/base/spawn.h"
 #include "tools/guest/channel.h"
 #include "tools/guest/disk/vm_root.h"
+#include "tools/guest/init_loop.h"
 #include "tools/guest/kernel.h"
 #include "tools/guest/network/network_namespace.h"
-#include "tools/guest/trapped_calls.h"
 
 namespace failsim::cli::guest {
 namespace {
@@ -73,48 +68,6 @@ void choose_process_numbers(std::uint8_t vm_number) {
   write_setting("/proc/sys/kernel/ns_last_pid", std::to_string(most / 256 * reversed + 1));
 }
 
-[[noreturn]] void become_program(const BootPlan& plan) {
-  ::setpgid(0, 0);  // `kill 0` in a script must not reach init.
-  if (plan.terminal >= 0) ::tcsetpgrp(plan.terminal, ::getpid());
-  ::setrlimit(RLIMIT_NOFILE, &plan.open_files);
-  execute(pointers_to(plan.command).data(), pointers_to(variables_with(plan.environment)).data(),
-          Lookup::kAsInShell);
-  const std::string message = "failsim: The program or its interpreter cannot be started: " +
-                              std::string(std::strerror(errno)) + ".\n";
-  ::_exit(::write(STDERR_FILENO, message.data(), message.size()) < 0 ? kExitFailed
-                                                                     : kExitCannotRun);
-}
-
-// A daemon's exit code counts if the process that has started it has succeeded.
-int wait_for_program(pid_t first, int channel) {
-  sigset_t children;
-  sigemptyset(&children);
-  sigaddset(&children, SIGCHLD);
-  const FileDescriptor exits(::signalfd(-1, &children, SFD_NONBLOCK));
-  std::optional<int> first_code;
-  int last_code = 0;
-  for (bool is_shutting_down = false; first_code.value_or(0) == 0 || is_shutting_down;) {
-    pollfd waiting[] = {{channel, POLLIN, 0}, {exits.get(), POLLIN, 0}};
-    ::poll(waiting, 2, -1);
-    if (waiting[0].revents != 0) {
-      if (!receive_message(channel)) break;
-      is_shutting_down = true;
-      continue;
-    }
-    signalfd_siginfo signal = {};
-    if (::read(exits.get(), &signal, sizeof signal) < 0) continue;
-    int status = 0;
-    pid_t ended = 0;
-    while ((ended = ::waitpid(-1, &status, WNOHANG | __WALL)) > 0) {
-      last_code = exit_code_in(status);
-      if (ended == first) first_code = last_code;
-    }
-    if (ended < 0) return first_code == 0 && !is_shutting_down ? last_code : first_code.value_or(0);
-  }
-  kill_descendants();
-  return first_code.value_or(0);
-}
-
 int run_init(const BootPlan& plan, std::optional<VmRoot> root, int channel) {
   ::setsid();
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -125,15 +78,8 @@ int run_init(const BootPlan& plan, std::optional<VmRoot> root, int channel) {
     mount_processes("/proc");
   }
   if (!drop_host_capabilities()) must(-1, "Dropping privileges");
-  if (plan.network >= 0)
-    send_message(channel, boot_message::kTraps,
-                 trap_calls(plan.isolation == Isolation::kMachine).get());
   if (plan.terminal >= 0) must(::ioctl(plan.terminal, TIOCSCTTY, 0), "Attaching the terminal");
-  const pid_t first = must(::fork(), "Starting a process");
-  if (first == 0 && plan.command.empty()) ::_exit(0);
-  if (first == 0) become_program(plan);
-  send_message(channel, boot_message::kStarted);
-  return wait_for_program(first, channel);
+  return supervise_program(plan, channel);
 }
 
 int run_builder(const BootPlan& plan, int channel) {

@@ -3,9 +3,8 @@
 //   keeper -> builder   enters new namespaces, mounts the disk, forks init, and exits
 //             init      is process 1 of the VM: sets up its root, starts the program, reaps orphans
 //
-// Init exits with the program's code when the last process has ended. If the first process fails,
-// or the keeper closes the channel, init kills the others. The keeper must have no other thread
-// when it forks, and must be a subreaper, so that init becomes its child.
+// The keeper must have no other thread when it forks, and must be a subreaper, so that init becomes
+// its child.
 #pragma once
 
 #include <array>
@@ -30,6 +29,8 @@ enum class Isolation : std::uint8_t {
 struct BootPlan {
   Isolation isolation = Isolation::kMachine;
   std::vector<std::string> command = {};  // If it is empty, init only sets up the computer.
+  std::string healthcheck = {};           // This is a line for sh, or empty.
+  bool restarts = false;                  // A failure of the program does not end the computer.
   Environment environment = {};
   std::filesystem::path directory = {};  // This is the program's working directory.
   std::vector<std::filesystem::path> shares = {};
@@ -44,13 +45,20 @@ struct BootPlan {
 
 // The builder and init send these on the channel.
 namespace boot_message {
-inline constexpr char kInit[] = "i";      // The ID of the process follows.
-inline constexpr char kDisk[] = "d";      // It carries /dev/fuse. Init then needs the server.
-inline constexpr char kOwnDisk[] = "o";   // It is like kDisk, in a namespace with only one user.
-inline constexpr char kTraps[] = "t";     // It carries the listener of trapped_calls.h.
-inline constexpr char kStarted[] = "s";   // The program has been forked.
-inline constexpr char kFailed[] = "f";    // The reason follows. It can replace any other message.
-inline constexpr char kShutdown[] = "q";  // The keeper sends it before it signals the program.
+inline constexpr char kInit[] = "i";     // The ID of the process follows.
+inline constexpr char kDisk[] = "d";     // It carries /dev/fuse. Init then needs the server.
+inline constexpr char kOwnDisk[] = "o";  // It is like kDisk, in a namespace with only one user.
+inline constexpr char kTraps[] = "t";    // It carries the program's listener (trapped_calls.h).
+inline constexpr char kCheckTraps[] = "u";  // It carries that of a healthcheck.
+inline constexpr char kStarted[] = "s";  // The program has been forked.
+inline constexpr char kFailed[] = "f";   // The reason follows. It can replace any other message.
+inline constexpr char kChecked[] = "h";  // The healthcheck's exit code and its output follow.
+inline constexpr char kExited[] = "x";   // The program's exit code follows. Init awaits kRestart.
+// The keeper sends these.
+inline constexpr char kShutdown[] = "q";  // It is about to signal the program.
+inline constexpr char kCheck[] = "c";
+inline constexpr char kEndCheck[] = "e";
+inline constexpr char kRestart[] = "r";
 }  // namespace boot_message
 
 // This is the builder.

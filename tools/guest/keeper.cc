@@ -13,6 +13,7 @@
 #include "tools/guest/attachment.h"
 #include "tools/guest/computer.h"
 #include "tools/guest/program_record.h"
+#include "tools/guest/service_manager.h"
 #include "tools/guest/sync_gate.h"
 #include "tools/guest/terminal.h"
 #include "tools/guest/vm_feed.h"
@@ -90,6 +91,7 @@ class Keeper {
   std::optional<Terminal> terminal_;
   std::optional<Readable> output_;
   std::optional<Computer> computer_;
+  std::optional<ServiceManager> manager_;
   SyncGate gate_;
   std::optional<SyncGate::Strike> strike_;
   bool has_settled_ = false;
@@ -145,6 +147,9 @@ void Keeper::take_pending_signals() {
 void Keeper::answer_call() {
   const FileDescriptor call(::accept4(calls_.get(), nullptr, nullptr, SOCK_CLOEXEC));
   feed_.take_reports();
+  const Disk* const disk = computer_ ? computer_->disk() : nullptr;
+  if (disk != nullptr && disk->syncs() != record_.status().syncs)
+    record_.change([disk](ProgramStatus& status) { status.syncs = disk->syncs(); });
   if (attachment_.network() != nullptr && is_peer_own_user(call.get()))
     attachment_.network()->router().share_with(call.get());
 }
@@ -195,6 +200,7 @@ void Keeper::perform(const KeeperStep& step) {
       return start();
     case kPause:
       computer_->pause();
+      manager_->pause();
       return record_.change([](ProgramStatus& status) {
         status.state = State::kPaused;
         ++status.pauses;
@@ -202,6 +208,7 @@ void Keeper::perform(const KeeperStep& step) {
     case kResume:
       follow_network();
       computer_->resume();
+      manager_->resume();
       return record_.change([](ProgramStatus& status) { status.state = State::kRunning; });
     case kTerminate:
       return computer_->terminate();
@@ -216,12 +223,7 @@ void Keeper::perform(const KeeperStep& step) {
 
 void Keeper::start() {
   if (record_.status().starts != 0 && plan_.say) say(record_.status().name + " starts again.");
-  record_.change([](ProgramStatus& status) {
-    if (status.runs.size() == ProgramStatus::kRunsKept) status.runs.erase(status.runs.begin());
-    status.runs.push_back({unix_now()});
-    status.state = State::kRunning;
-    ++status.starts;
-  });
+  record_.note_start(false);
   BootPlan boot = plan_.boot;
   boot.uptime = rules_.uptime(node::true_boottime_now());
   if (terminal_) {
@@ -244,7 +246,9 @@ void Keeper::start() {
     computer_.emplace(io_, boot,
                       Computer::Devices{plan_.disk_seed, SyncGate::is_needed(volume_access()),
                                         std::bind_front(&Keeper::hold_sync, this),
-                                        std::bind_front(&Network::take, network)});
+                                        std::bind_front(&Network::take, network),
+                                        [this](const std::string& news) { manager_->take(news); }});
+    manager_.emplace(io_, *computer_, record_, std::bind_front(&Keeper::say, this));
   } catch (const Failure& failure) {
     say("The program cannot be started. " + failure.error.message);
     note_exit(kExitCannotRun);
@@ -257,6 +261,7 @@ void Keeper::end_program(Ending ending, int exit_code, bool is_crash) {
       (ending == Ending::kExited || ending == Ending::kShutdown || ending == Ending::kStopped);
   if (!closes_connections && attachment_.network() != nullptr) attachment_.network()->crash();
   const std::optional<DiskLoss> loss = computer_ ? computer_->end(is_crash) : std::nullopt;
+  manager_.reset();
   computer_.reset();
   attachment_.drain();
   gate_.clear();

@@ -8,6 +8,17 @@ void ProgramRecord::change(const std::function<void(ProgramStatus&)>& edit) {
   write();
 }
 
+void ProgramRecord::note_start(bool follows_failure) {
+  change([follows_failure](ProgramStatus& status) {
+    if (status.runs.size() == ProgramStatus::kRunsKept) status.runs.erase(status.runs.begin());
+    status.runs.push_back({unix_now()});
+    status.state = ProgramStatus::State::kRunning;
+    status.is_healthy = !status.has_healthcheck;
+    ++status.starts;
+    if (follows_failure) ++status.restarts;
+  });
+}
+
 // The log would discard older output, too.
 void ProgramRecord::append_to_log(std::string_view text) {
   unwritten_output_ += text;

@@ -25,6 +25,7 @@ class ProgramRecord {
   const ProgramStatus& status() const { return status_; }
   // Applies the change, and writes the status.
   void change(const std::function<void(ProgramStatus&)>& edit);
+  void note_start(bool follows_failure);
   void append_to_log(std::string_view text);
 
  private:

@@ -20,9 +20,7 @@ constexpr std::uint32_t kOwnArchitecture = AUDIT_ARCH_X86_64;
 
 }  // namespace
 
-FileDescriptor trap_calls(bool has_disk) {
-  std::vector<std::uint32_t> trapped = {SYS_listen, SYS_bind};
-  if (has_disk) trapped.insert(trapped.end(), {SYS_sync, SYS_syncfs});
+FileDescriptor trap_calls(const std::vector<std::uint32_t>& trapped) {
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS;
   constexpr std::uint16_t kIfEqual = BPF_JMP | BPF_JEQ | BPF_K;
   auto left = static_cast<std::uint8_t>(trapped.size());

@@ -1,5 +1,4 @@
-// Shows the keeper the system calls of a program that its disk and its network would not see:
-// sync, syncfs, listen and bind.
+// Shows the keeper the system calls of a program that its disk and its network would not see.
 //
 // A seccomp filter makes the calling thread wait until the keeper has answered.
 #pragma once
@@ -7,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "tools/guest/kernel.h"
 #include "tools/guest/readable.h"
@@ -14,7 +14,7 @@
 namespace failsim::cli::guest {
 
 // Installs the filter for this process and its descendants, and returns the listener.
-FileDescriptor trap_calls(bool has_disk);
+FileDescriptor trap_calls(const std::vector<std::uint32_t>& trapped);
 
 class TrappedCalls {
  public:

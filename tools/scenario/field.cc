@@ -34,6 +34,7 @@ std::vector<Field> observed_fields() {
   return {
       {"vm", "executing", kFlag, {}, false, "The guest is running on some node."},
       {"vm", "executes_on", kNode, {}, false, "The node on which the guest is running."},
+      {"vm", "ready", kFlag, {}, false, "Its guest program runs, and passes its healthcheck if it has one."},
       {"vm", "counter", kNumber, {}, false, "The counter of the running guest."},
       {"vm", "boot", kNumber, {}, false, "How often the guest has booted."},
       {"vm", "downtime", kDuration, {}, false, "The total length of its outages."},

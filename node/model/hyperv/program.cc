@@ -95,6 +95,10 @@ constexpr Property kGuestProgramProperties[] = {
      [](const Object& vm) -> Value {
        return ProgramStatus::kStateNames.at(static_cast<std::size_t>(program_status(vm).state));
      }},
+    {{.json = "is_ready"},
+     kFlag,
+     "True if the program runs, and has passed its latest healthcheck or has none.",
+     [](const Object& vm) -> Value { return program_status(vm).is_ready(); }},
     {{.json = "starts"},
      kUint64,
      "How often the program has been started since `guest run`.",

@@ -70,6 +70,14 @@ add_library(sweep STATIC
   replay/replay_line.cc
   replay/request_log.cc
   replay/saved_baseline.cc
+  service/deployment.cc
+  service/folder_copy.cc
+  service/service_faults.cc
+  service/service_file.cc
+  service/service_report.cc
+  service/service_runner.cc
+  service/verdict.cc
+  service/workload.cc
   run_account.cc
   runner.cc
   secrets.cc

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tools/analysis/sweep/secrets.h"
+#include "tools/analysis/sweep/service/service_file.h"
 #include "tools/backend/client/directory.h"
 
 namespace failsim::cli::sweep {
@@ -43,7 +44,8 @@ struct Mocks {
 struct Options {
   using Milliseconds = std::chrono::milliseconds;
 
-  // The program is either a command or a script.
+  // The subject is a command, a script, or the services of a file.
+  std::optional<ServiceFile> service;
   std::vector<std::string> command;
   std::optional<ScriptOptions> script;
   std::vector<PromptAnswer> answers;

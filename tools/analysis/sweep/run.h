@@ -16,6 +16,7 @@
 #include "tools/analysis/sweep/faults/request.h"
 #include "tools/analysis/sweep/judge/end_state.h"
 #include "tools/analysis/sweep/program/program.h"
+#include "tools/analysis/sweep/service/service_run.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {
@@ -105,6 +106,9 @@ struct Run {
   std::optional<ProgramEnd> other_copy;  // It is set with --twice.
   std::int64_t began_ns = 0;
   std::int64_t ended_ns = 0;  // The program, or its last copy, ended at this time.
+
+  // With --service, `program` has only the duration, and the output that explains a failure.
+  std::optional<ServiceRun> service;
 
   std::uint64_t requests = 0;
   // It has at most kMostChanges + 1 elements, and no retries under the same ID.

@@ -39,10 +39,6 @@ std::vector<json::object> events_of_run(const ClusterState& state, std::uint64_t
   return events;
 }
 
-std::shared_ptr<const incident::Evidence> evidence_now(const Client& client) {
-  return std::make_shared<incident::Evidence>(cluster_evidence(client.directory()));
-}
-
 // The other faults strike only the program or its requests.
 bool is_in_cluster(const PerformedFault& fault) {
   return !fault.ids.empty() || fault.effect == PerformedFault::Effect::kHindersWork;
@@ -58,6 +54,10 @@ void add_cluster_secrets(const ClusterDirectory& directory, Secrets& secrets) {
 
 }  // namespace
 
+std::shared_ptr<const incident::Evidence> evidence_of(const Client& client) {
+  return std::make_shared<incident::Evidence>(cluster_evidence(client.directory()));
+}
+
 Runner::Runner(const Options& options, const ClusterDirectory& directory, const fs::path& folder)
     : options_(options),
       folder_(folder),
@@ -67,6 +67,7 @@ Runner::Runner(const Options& options, const ClusterDirectory& directory, const 
   if (!options.is_virtual && !options.setup.empty()) save_snapshot(client_, kSnapshotBeforeSetup);
   set_up();
   set_computer_name(environment_, client_.directory());  // The set-up may have evicted a node.
+  if (options.service) return;
   program_ =
       options.script ? make_script_program(options, directory) : command_program(options, folder);
   check_conditions(client_, options);
@@ -74,12 +75,14 @@ Runner::Runner(const Options& options, const ClusterDirectory& directory, const 
 
 void Runner::set_up() {
   run_setup(client_, options_, environment_, folder_);
+  if (options_.service) services_.emplace(options_, client_, folder_, environment_);
   setup_programs_.note(directory());
   wait_until_idle();
   save_snapshot(client_, kSnapshot);
 }
 
 void Runner::run(const RunPlan& plan, Run& run) {
+  if (services_) services_->end_programs();
   if (!setup_programs_.stop_others(directory())) {
     reset_to_snapshot(client_, kSnapshotBeforeSetup);
     set_up();
@@ -88,8 +91,9 @@ void Runner::run(const RunPlan& plan, Run& run) {
   const std::int64_t reset_at = client_.clock().wall_time().count();
   reset_to_snapshot(client_, kSnapshot);
   setup_programs_.wait_until_started(client_, reset_at);
+  if (services_) return services_->run(plan, run);
   if (!start_)
-    start_ = end_state_of(evidence_now(client_)->state, read_computer_records(directory()));
+    start_ = end_state_of(evidence_of(client_)->state, read_computer_records(directory()));
   if (plan.delay.count() != 0) client_.clock().sleep(plan.delay);
   execute(plan, false, run);
 }
@@ -140,7 +144,7 @@ void Runner::execute(const RunPlan& plan, bool keeps_files, Run& run) {
   }
 
   timed_faults.cancel();
-  if (plan.collects_evidence_at_exit) run.evidence_at_exit = evidence_now(client_);
+  if (plan.collects_evidence_at_exit) run.evidence_at_exit = evidence_of(client_);
   timed_faults.finish(run);
   faults.finish();
   for (const PerformedFault& fault : run.faults) {
@@ -185,7 +189,7 @@ std::string Runner::wait_until_idle() {
 
 void Runner::observe(Run& run, std::uint64_t since) {
   run.in_progress = wait_until_idle();
-  run.evidence = evidence_now(client_);
+  run.evidence = evidence_of(client_);
   run.events = events_of_run(run.evidence->state, since);
   if (run.evidence->condition == incident::Condition::kRunning)
     run.end = end_state_of(run.evidence->state, read_computer_records(directory()));

@@ -13,6 +13,7 @@
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/options.h"
 #include "tools/analysis/sweep/run.h"
+#include "tools/analysis/sweep/service/service_runner.h"
 
 namespace failsim::cli::sweep {
 
@@ -27,6 +28,8 @@ struct RunPlan {
   std::function<void(std::string_view)> on_output = {};
   bool collects_evidence_at_exit = false;
 };
+
+std::shared_ptr<const incident::Evidence> evidence_of(const Client& client);
 
 // One thread at a time may use it. Its methods throw a Failure if the cluster cannot be used.
 class Runner {
@@ -56,6 +59,7 @@ class Runner {
   Client client_;
   Environment environment_;
   std::unique_ptr<Program> program_;
+  std::optional<ServiceRunner> services_;  // With --service, this replaces the program.
   SetupPrograms setup_programs_;
   std::optional<EndState> start_;  // It is the same after every reset.
 };

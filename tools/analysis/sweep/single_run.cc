@@ -69,7 +69,7 @@ SingleRunEnd report_single_run(const Options& options, const std::vector<std::st
   Report report(options);
   std::string output;
   for (const Run* run : trial.runs) {
-    output += printable(run->program.output);
+    if (!run->service) output += printable(run->program.output);
     if (run->other_copy) output += printable(run->other_copy->output);
   }
   const json::object log = options.secrets->redacted(request_log_of(trial.runs));
@@ -89,6 +89,10 @@ Preparation prepare_for_case(const Options& options, const Trials& trials, Runne
     failure.error.message = options.secrets->redacted_text(failure.error.message);
     const json::object result = Report(options).finish_without_baseline(
         addresses_of(runs), Ending::kBaselineFailed, failure.error.message);
+    for (const std::string& line : options.service
+                                       ? texts_at(result.at("baseline").as_object(), "last_lines")
+                                       : std::vector<std::string>())
+      failure.error.message += "\n      " + line;
     failure.error.next =
         "A case needs a baseline. Its output is in " + text_at(result, "report") + ".";
     throw;
@@ -106,7 +110,8 @@ SingleRunEnd run_single(const Options& options, const std::vector<std::string>& 
   }
   RunPlan plan{.on_output = on_output, .collects_evidence_at_exit = true};
   for (const std::string& fault : faults)
-    has_case ? check_case_name(fault) : plan.timed_faults.push_back(parse_timed_fault(fault));
+    has_case ? check_case_name(fault, options)
+             : plan.timed_faults.push_back(parse_timed_fault(fault));
   check_before_start(options);
 
   std::list<Runner> runners = start_runners(options, default_start_time_ns());
@@ -116,10 +121,10 @@ SingleRunEnd run_single(const Options& options, const std::vector<std::string>& 
   const Trials trials(options, interruption.token());
   std::list<Run> runs;
   try {
-    if (!has_case)
+    if (!has_case && (faults.empty() || !options.service))
       return report_single_run(options, faults, trials.perform(plan, nullptr, runner, runs));
     const Preparation preparation = prepare_for_case(options, trials, runner);
-    plan.faults = trials.case_named(faults.front(), preparation, runner);
+    if (has_case) plan.faults = trials.case_named(faults.front(), preparation, runner);
     return report_single_run(options, faults, trials.perform(plan, &preparation, runner, runs));
   } catch (const Interrupted&) {
     return report_single_run(

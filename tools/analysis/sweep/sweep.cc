@@ -24,6 +24,7 @@ namespace failsim::cli::sweep {
 namespace {
 
 constexpr std::size_t kMostLaterCases = 100'000;
+constexpr std::size_t kRepetitions = 2;
 
 std::optional<RecordedSweep> usable_recording(const Options& options,
                                               const json::object& fingerprint) {
@@ -47,6 +48,7 @@ class Sweep {
       began_ = std::chrono::steady_clock::now();
       run_all(first_cases());
       run_all(std::exchange(later_cases_, {}));
+      repeat_findings();
       if (planned_ == finished_) return {finish(Ending::kComplete)};
       return {finish(is_failing_fast_ ? Ending::kFailFast : Ending::kBudget)};
     } catch (const Interrupted&) {
@@ -66,14 +68,17 @@ class Sweep {
       preparation_ = std::move(recorded_->preparation);
       report_.reuse_baseline(preparation_->shown);
     } else {
-      progress_.status("Running twice without faults");
+      progress_.status(options_.service ? "Running without faults"
+                                        : "Running twice without faults");
       preparation_ = trials_.prepare(runners_.front(), runners_.back(), baseline_runs_);
       preparation_->shown = report_.add_baseline(baseline_runs_.front(), preparation_->baseline);
       preparation_->start_time_ns = start_time_ns_;
-      progress_.say(std::string(options_.script ? "The script" : "The command") +
-                    " passed twice without faults.");
+      progress_.say(options_.service ? "The services passed without faults."
+                                     : std::string(options_.script ? "The script" : "The command") +
+                                           " passed twice without faults.");
     }
-    save_preparation(report_.folder(), *preparation_, fingerprint_, options_);
+    if (!options_.service)
+      save_preparation(report_.folder(), *preparation_, fingerprint_, options_);
   }
 
   std::vector<Case> first_cases() {
@@ -97,13 +102,36 @@ class Sweep {
     planned_ += cases.size();
     progress_.plan(cases.size());
     CaseQueue queue(cases);
+    work_through(queue, [&](Runner& runner, std::size_t index) {
+      const json::object row = run_case(runner, cases[index], first_number + index);
+      if (row.at("outcome") == "hang") queue.note_hang(cases[index]);
+    });
+  }
+
+  // Time is real for services, so a finding says how often its first case fails again.
+  void repeat_findings() {
+    std::vector<Case> cases;
+    std::vector<std::size_t> numbers;
+    for (const auto& [key, first] : first_failures_) {
+      cases.insert(cases.end(), kRepetitions, first.second);
+      numbers.insert(numbers.end(), kRepetitions, first.first);
+    }
+    if (!cases.empty()) progress_.status("Repeating the findings");
+    CaseQueue queue(cases);
+    work_through(queue, [&](Runner& runner, std::size_t index) {
+      std::list<Run> runs;
+      const Trial trial = trials_.perform({.faults = cases[index]}, &*preparation_, runner, runs);
+      report_.add_repetition(numbers[index],
+                             !trial.judgement.doubt && !trial.judgement.problems.empty());
+    });
+  }
+
+  void work_through(CaseQueue& queue, const std::function<void(Runner&, std::size_t)>& perform) {
     const auto work = [&](Runner* runner) {
       try {
         for (auto index = queue.take(); index && has_time() && !is_failing_fast_;
-             index = queue.take()) {
-          const json::object row = run_case(*runner, cases[*index], first_number + *index);
-          if (row.at("outcome") == "hang") queue.note_hang(cases[*index]);
-        }
+             index = queue.take())
+          perform(*runner, *index);
       } catch (...) {
         queue.clear();  // The other jobs stop, too.
         throw;
@@ -133,6 +161,11 @@ class Sweep {
     ++finished_;
     progress_.finished(row);
     if (row.at("verdict") == "fail" && options_.fails_fast) is_failing_fast_ = true;
+    if (options_.service && row.at("verdict") == "fail") {
+      const std::lock_guard lock(mutex_);
+      auto& first = first_failures_.try_emplace(finding_key(row), number, faults).first->second;
+      if (number < first.first) first = {number, faults};
+    }
     if (row.at("verdict") != "pass") return row;
     add_later_cases(follow_ups(faults, runs.front(), preparation_->cases, options_));
     if (options_.has_pairs && faults.size() == 1)
@@ -181,13 +214,15 @@ class Sweep {
   std::mutex mutex_;  // This guards the members below while jobs run.
   std::vector<Case> later_cases_;
   std::size_t dropped_cases_ = 0;
+  // For each finding about services, this has the number and the case of its first run.
+  std::map<std::string, std::pair<std::size_t, Case>> first_failures_;
 };
 
 }  // namespace
 
 SweepEnd run_sweep(const Options& options, bool shows_progress) {
   check_kinds(options);
-  for (const std::string& typed : options.only) check_case_name(typed);
+  for (const std::string& typed : options.only) check_case_name(typed, options);
   check_before_start(options);
   return Sweep(options, shows_progress).run();
 }

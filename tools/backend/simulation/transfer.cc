@@ -82,6 +82,12 @@ void Receiver::take_following(const PageCounts& pages, std::uint64_t modelled_by
 }
 
 void Receiver::take_release(Release release) {
+  if (const Duration rest = release.paused_at + order_.parameters.blackout_ns() - host_.now(); rest > 0) {
+    return host_.later(rest, [host = &host_, order = order_, release] {
+      Receiver* receiver = host->receiver(order.vm, order.job, order.attempt);
+      if (receiver != nullptr) receiver->take_release(release);
+    });
+  }
   release_ = std::move(release);
   holds_image_ = true;
   if (release_.missing) {
@@ -117,7 +123,7 @@ void Receiver::resumed() {
   statistics_.set_total_ns(host_.now() - release_.started_at);
   statistics_.set_downtime_ns(downtime);
   const Duration limit = order_.parameters.downtime_limit_ns();
-  if (limit > 0 && downtime > limit) {
+  if (limit > 0 && downtime > limit + order_.parameters.blackout_ns()) {
     const bool is_sending = release_.sent_at - release_.paused_at > downtime / 2;
     statistics_.set_downtime_cause(is_sending ? "the last pages took longer than the limit"
                                               : "the commit took longer than the limit");

@@ -20,6 +20,7 @@
 #include "tools/cli/import_option.h"
 #include "tools/cli/launch_options.h"
 #include "tools/cli/listing.h"
+#include "tools/cli/service_option.h"
 #include "tools/cli/verb.h"
 #include "tools/control/drain.h"
 
@@ -121,7 +122,39 @@ int up_from_file(Context& context, const Arguments& arguments) {
   return launch_imported(context, file, options, arguments.flag("--detach"));
 }
 
+// As after an import, the cluster of a foreground command ends with that command.
+int up_with_services(Context& context, const Arguments& typed) {
+  const sweep::ServiceFile services = sweep::read_service_file(typed.text("--service"));
+  sweep::check_programs(services);
+  if (typed.text("--on") == "virtual")
+    fail_usage("Services need real time, so they cannot run with --on virtual.", "Leave it out.");
+  std::optional<whatif::ClusterFile> file;
+  if (typed.given("--import")) file = file_to_import(context, typed);
+  const bool takes_name = file && !typed.given("--name") && context.options().cluster.empty();
+  const Arguments arguments = takes_name ? typed.with("--name", file->name) : typed;
+  LaunchOptions options = options_of_up(context, arguments);
+  const ClusterDirectory directory = options.directory;
+  if (!directory.description() || options.fresh) options = options_of_up(context, with_nodes_for(services, arguments));
+  const bool launches = !directory.supervised() || options.fresh || file;
+  const Life life = arguments.flag("--detach") ? Life::kUntilDown : Life::kUntilCallerEnds;
+  warn_of_other_clusters(context, arguments, options);
+  if (file) {
+    import_cluster(context, *file, options, life);
+  } else if (launches) {
+    launch_in_background(options, life);
+  }
+  const RunningProcesses running = directory.processes().value_or(RunningProcesses());
+  json::object endpoints = endpoints_of(directory, directory.description().value(), running);
+  endpoints["services"] = start_services(context, services, directory);
+  if (context.json()) context.output().data(endpoints);
+  context.output().message("Cluster " + text_in(endpoints, "cluster") + " is ready in " + directory.path().string() + ".");
+  while (launches && life == Life::kUntilCallerEnds && !wait_until_gone(running.supervisor, kNoTimeLimit)) {
+  }
+  return 0;
+}
+
 int up(Context& context, const Arguments& arguments) {
+  if (arguments.given("--service")) return up_with_services(context, arguments);
   if (arguments.given("--import")) return up_from_file(context, arguments);
   refuse_column_option(arguments);
   const LaunchOptions options = options_of_up(context, arguments);

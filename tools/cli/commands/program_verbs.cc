@@ -26,6 +26,8 @@ int run_in_guest(Context& context, const Arguments& arguments) {
   guest::ProgramOptions options{
       .vm = arguments.text("NAME"),
       .command = arguments.all(kCommandArgument),
+      .healthcheck = arguments.text("--healthcheck"),
+      .restarts = arguments.flag("--restart"),
       .is_signals_only = arguments.flag("--signals-only"),
       .say = [&context](const std::string& text) { context.output().message(text); }};
   for (const std::string& folder : arguments.all("--share")) options.shares.emplace_back(folder);
@@ -112,6 +114,11 @@ std::vector<Verb> program_verbs() {
                             "for the VM's loopback address. A crash of the VM undoes what the "
                             "program has written to your files and not synced"),
         flag("-d,--detach", "Leave the program running in the background, until the cluster stops"),
+        option("--healthcheck", "COMMAND",
+               "A shell command that runs in the VM again and again. The program is ready while it "
+               "exits with 0 within five seconds"),
+        flag("--restart",
+             "Start the program again in the same boot if it fails, as a service manager does"),
         repeated_option("--share", "DIR",
                         "Keep this folder off the VM's disk, so that no crash changes it; may be "
                         "repeated"),

@@ -43,7 +43,7 @@ void print_single_run(Output& output, const json::object& run, const sweep::Opti
   const std::string printed = sweep::text_at(run, "output");
   if (!printed.empty()) output.line(printed.ends_with('\n') ? "" : "\n");
   if (const json::object* account = run.at("account").if_object()) {
-    output.line(duration_sentence(run, options));
+    if (!options.service) output.line(duration_sentence(run, options));
     output.line(incident::account_text(*account, 0, SIZE_MAX));
   }
   if (const json::object* account = run.at("account_after_healing").if_object())
@@ -73,7 +73,8 @@ int run_program_once(Context& context, const Arguments& arguments) {
 
 std::vector<Verb> run_verbs() {
   return {{"run",
-           "Run your own script once on a temporary cluster, and show how long it takes and which "
+           "Run your own script or service once on a temporary cluster, and show how long it takes "
+           "and which "
            "outages it causes (see docs/how-to/run.md)",
            program_arguments(
                {repeated_option("--fault", "FAULT",
@@ -81,6 +82,7 @@ std::vector<Verb> run_verbs() {
                                 "'kill HV02 at=5m for=10m'; a fault may be repeated")}),
            "  failsim run --import vms.csv --script Patch-Cluster.ps1\n"
            "  failsim run --import vms.csv --script Patch-Cluster.ps1 --fault 'kill HV02 at=5m'\n"
+           "  failsim run --service redis.yaml --fault db/4s:blackout\n"
            "  failsim run --import vms.csv --on virtual --fault 2:migration-fails -- ./patch.sh\n",
            run_program_once}};
 }

@@ -12,6 +12,8 @@ namespace failsim::cli {
 namespace {
 
 constexpr std::uint64_t kMostSweepJobs = 64;
+// The runs of services mostly wait.
+constexpr std::size_t kServiceJobs = 4;
 
 std::vector<Argument> sweep_arguments() {
   return program_arguments(
@@ -33,7 +35,9 @@ std::vector<Argument> sweep_arguments() {
        flag("--pairs", "After the single faults, add a second fault to each run that passed"),
        option("--budget", "DURATION",
               "Start no run after this time. The most different cases run first"),
-       option("--jobs", "COUNT", "The number of clusters that run cases in parallel", "1"),
+       option("--jobs", "COUNT",
+              "The number of clusters that run cases in parallel; with --service, the default is 4",
+              "1"),
        option("--shard", "I/N", "Divide the cases into N shards, and run only shard number I"),
        repeated_option("--merge", "FILE",
                        "Run nothing, but merge the JSON output of shards; repeat it for each")});
@@ -62,6 +66,9 @@ sweep::Options sweep_options(Context& context, const Arguments& arguments) {
   if (arguments.given("--budget"))
     options.budget = sweep_time(arguments, "--budget", kMaximumDuration);
   options.jobs = arguments.count("--jobs", 1, kMostSweepJobs);
+  if (options.service && !arguments.given("--jobs") && !options.directory)
+    options.jobs =
+        options.only.empty() ? kServiceJobs : std::min(options.only.size(), kServiceJobs);
   if (arguments.given("--shard")) std::tie(options.shard, options.shards) = shard_in(arguments);
   if (arguments.given("--shard") && arguments.given("--only"))
     fail_usage("--only and --shard both choose cases.", "Give one of them.");
@@ -121,16 +128,18 @@ int run_fault_sweep(Context& context, const Arguments& arguments) {
 }  // namespace
 
 std::vector<Verb> sweep_verbs() {
-  return {{"fault sweep",
-           "Find out where your own script breaks: run it once for each of its requests and each "
-           "fault (see docs/how-to/sweep.md)",
-           sweep_arguments(),
-           "  failsim fault sweep --import cluster.yaml --script Patch-Cluster.ps1\n"
-           "  failsim fault sweep --setup 'failsim vm create web --start' --rerun -- ./move.sh\n"
-           "  failsim fault sweep --import cluster.yaml --winrm --budget 10m -- ansible-playbook "
-           "patch.yaml\n"
-           "  failsim fault sweep --merge 1.json --merge 2.json\n",
-           run_fault_sweep}};
+  return {
+      {"fault sweep",
+       "Find out where your own script breaks, or your service loses data: run it once for each "
+       "fault (see docs/how-to/sweep.md)",
+       sweep_arguments(),
+       "  failsim fault sweep --import cluster.yaml --script Patch-Cluster.ps1\n"
+       "  failsim fault sweep --setup 'failsim vm create web --start' --rerun -- ./move.sh\n"
+       "  failsim fault sweep --import cluster.yaml --winrm --budget 10m -- ansible-playbook "
+       "patch.yaml\n"
+       "  failsim fault sweep --service redis.yaml\n"
+       "  failsim fault sweep --merge 1.json --merge 2.json\n",
+       run_fault_sweep}};
 }
 
 }  // namespace failsim::cli

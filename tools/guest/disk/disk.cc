@@ -89,6 +89,7 @@ void Disk::age() {
 }
 
 void Disk::sync(FileId file, std::function<void(int)> reply) {
+  ++syncs_;
   if (has_aborted_syncs_) return reply(EIO);
   if (!holds_syncs_) {
     make_durable(file);

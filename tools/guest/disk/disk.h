@@ -32,6 +32,7 @@ class Disk {
   Disk(const Disk&) = delete;
   Disk& operator=(const Disk&) = delete;
 
+  std::uint64_t syncs() const { return syncs_; }
   void set_holds_syncs(bool holds) { holds_syncs_ = holds; }
   // While this is set, unsynced changes grow old and become durable.
   void set_writes_back(bool writes_back) { writes_back_ = writes_back; }
@@ -57,6 +58,7 @@ class Disk {
   };
 
   const std::function<void(SyncAnswer)> hold_;
+  std::atomic<std::uint64_t> syncs_ = 0;
   std::atomic<bool> holds_syncs_ = true;
   std::atomic<bool> writes_back_ = true;
 

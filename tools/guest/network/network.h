@@ -45,7 +45,7 @@ class Network {
   void crash();
   // Call it whenever the state or a fault may have changed.
   void follow(const NetworkState& state);
-  // Takes a call of `listen` or `bind`, and returns the answer for trapped_calls.h.
+  // Takes a call on a socket, and returns the answer for trapped_calls.h.
   std::optional<int> take(const CallNotice& call) { return stack_->ports().take(call); }
 
   // Returns 0 once all that the program has sent has arrived.

@@ -78,6 +78,26 @@ std::optional<Endpoint> reachable_at(int socket, const ip::tcp::endpoint& name) 
   return Endpoint{0, name.port()};
 }
 
+// Returns the address that `bind` or `connect` was given. A bad one has no valid family.
+ip::tcp::endpoint address_in(const CallNotice& call) {
+  ip::tcp::endpoint name;
+  const std::size_t size = std::min<std::size_t>(call.call.args[2], name.capacity());
+  const iovec own = {name.data(), size};
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): It is an address in the program.
+  const iovec theirs = {reinterpret_cast<void*>(call.call.args[1]), size};
+  if (::process_vm_readv(static_cast<pid_t>(call.thread), &own, 1, &theirs, 1, 0) < ssize_t{sizeof(sockaddr_in)})
+    name.data()->sa_family = AF_MAX;
+  return name;
+}
+
+// The server then sees a client at 127.0.0.1, which many trust by default. Returns -1 on a failure.
+int come_from_localhost(int socket) {
+  set_option(socket, SOL_SOCKET, SO_MARK, kRelayMark);
+  set_option(socket, IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
+  const auto source = endpoint_for<ip::tcp>({kLocalhost, 0});
+  return ::bind(socket, source.data(), static_cast<socklen_t>(source.size()));
+}
+
 ip::tcp::endpoint name_of(int socket) {
   ip::tcp::endpoint name;
   auto size = static_cast<socklen_t>(name.capacity());
@@ -106,6 +126,7 @@ std::optional<int> Ports::take(const CallNotice& call) {
   if (domain != AF_INET && domain != AF_INET6) return std::nullopt;
   take_closed_sockets();
   const int type = option_of(socket.get(), SOL_SOCKET, SO_TYPE);
+  if (call.call.nr == SYS_connect && domain == AF_INET) take_connect(socket.get(), call);
   if (call.call.nr == SYS_listen && type == SOCK_STREAM) return take_listen(socket.get());
   const bool is_udp = option_of(socket.get(), SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP;
   return call.call.nr == SYS_bind && is_udp ? take_bind(socket.get(), call) : std::nullopt;
@@ -123,21 +144,21 @@ std::optional<int> Ports::take_listen(int socket) {
 
 // If the kernel is to choose the port, it has to do so before the program goes on.
 std::optional<int> Ports::take_bind(int socket, const CallNotice& call) {
-  ip::tcp::endpoint name;
-  const std::size_t size = std::min<std::size_t>(call.call.args[2], name.capacity());
-  const iovec own = {name.data(), size};
-  // NOLINTNEXTLINE(performance-no-int-to-ptr): It is an address in the program.
-  const iovec theirs = {reinterpret_cast<void*>(call.call.args[1]), size};
-  if (::process_vm_readv(static_cast<pid_t>(call.thread), &own, 1, &theirs, 1, 0) < 0)
-    return std::nullopt;
+  const ip::tcp::endpoint name = address_in(call);
   const bool is_any_port = name.port() == 0;
   if (is_any_port && name_of(socket).port() == 0 &&
-      ::bind(socket, name.data(), static_cast<socklen_t>(size)) != 0)
+      ::bind(socket, name.data(), static_cast<socklen_t>(name.size())) != 0)
     return errno;
   const std::optional<Endpoint> at = reachable_at(socket, is_any_port ? name_of(socket) : name);
   const int error = at ? open(socket, SOCK_DGRAM, *at) : 0;
   if (is_any_port) return 0;
   return error == 0 ? std::nullopt : std::optional(error);
+}
+
+// A healthcheck reaches its VM as a client on this machine does, unless it has chosen its address.
+void Ports::take_connect(int socket, const CallNotice& call) const {
+  if (address_in(call).address() == ip::address_v4(own_) && name_of(socket) == ip::tcp::endpoint())
+    come_from_localhost(socket);
 }
 
 int Ports::open(int socket, int type, Endpoint at) {
@@ -197,11 +218,7 @@ void Ports::accept(int port, std::uint16_t number) {
     Socket outside(io_, ip::tcp::v4(), client);
     try {
       Socket inside(io_, ip::tcp::v4(), space_.socket(AF_INET, SOCK_STREAM).release());
-      set_option(inside.native_handle(), SOL_SOCKET, SO_MARK, kRelayMark);
-      set_option(inside.native_handle(), IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
-      const auto source = endpoint_for<ip::tcp>({kLocalhost, 0});
-      must(::bind(inside.native_handle(), source.data(), static_cast<socklen_t>(source.size())),
-           "Binding a socket");
+      must(come_from_localhost(inside.native_handle()), "Binding a socket");
       relays_.add(std::move(outside), std::move(inside), Endpoint{own_, number});
     } catch (const Failure& failure) {
       outside_.say("A client was refused. " + failure.error.message);

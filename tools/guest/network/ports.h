@@ -29,7 +29,8 @@ class Ports {
   Ports(boost::asio::io_context& io, const NetworkNamespace& space, Relays& relays, Address own,
         Outside outside);
 
-  // Takes a call of `listen` or `bind`, and returns the answer for trapped_calls.h.
+  // Takes the program's `listen` or `bind`, or a healthcheck's `connect`, and returns the answer for
+  // trapped_calls.h.
   std::optional<int> take(const CallNotice& call);
   // Call it after the flow of the relays has changed.
   void follow_flow();
@@ -44,6 +45,7 @@ class Ports {
 
   std::optional<int> take_listen(int socket);
   std::optional<int> take_bind(int socket, const CallNotice& call);
+  void take_connect(int socket, const CallNotice& call) const;
   // Returns 0 or an errno.
   int open(int socket, int type, Endpoint at);
   void accept(int port, std::uint16_t number);

@@ -147,6 +147,14 @@ class Cluster:
         self.guests.append(Guest(self, started["vm"], started["address"]))
         return self.guests[-1]
 
+    def services(self, file: Word) -> dict[str, Guest]:
+        """Starts the services of a service file, as `failsim up --service` does. Returns them by name once they are ready."""
+        __tracebackhide__ = True
+        addresses = self.failsim("up", "--detach", "--service", file)["services"]
+        started = {vm: Guest(self, vm, address) for vm, address in addresses.items()}
+        self.guests += started.values()
+        return started
+
     def exec(self, node: str, command: Sequence[Word], **options: Any) -> subprocess.CompletedProcess[Any]:
         """Runs a command on the network of a node, as `failsim guest exec` does. The keywords are those of `subprocess.run`.
 

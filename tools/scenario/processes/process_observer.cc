@@ -4,8 +4,10 @@
 
 #include <boost/json/value_to.hpp>
 
+#include "node/journal/program_files.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/client/nodes.h"
+#include "tools/backend/keeper_signals.h"
 #include "tools/scenario/run/status.h"
 
 namespace failsim::cli {
@@ -60,6 +62,14 @@ model::Snapshot ProcessObserver::snapshot_for(const scenario::Field& field) cons
           .live = &sample_.live,
           .subnet = client_.description().subnet,
           .clock_ns = now.count()};
+}
+
+// The keeper may not have acted yet on what the previous command has done.
+bool ProcessObserver::has_ready_program(const pb::Vm& vm) const {
+  await_keepers(client_.directory());
+  return node::read_program(client_.directory().path() / node::kProgramsFolder / vm.vm_id())
+      .value_or(ProgramStatus())
+      .is_ready();
 }
 
 // The events that a node wrote before it first joined are older than the first step.

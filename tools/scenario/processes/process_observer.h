@@ -45,6 +45,7 @@ class ProcessObserver final : public scenario::Observer {
   bool has_caught_up(NodeId node, NodeId leader) const override;
   bool are_votes_settled(NodeId leader) const override;
   NodeId executes_on(const pb::Vm& vm) const override;
+  bool has_ready_program(const pb::Vm& vm) const override;
   std::optional<bool> owner_reports_executing(const pb::Vm& vm) const override;
   std::optional<Duration> measured_downtime(const pb::Vm& vm) const override;
   std::uint64_t counter_of(const pb::Vm& vm) const override;

@@ -63,6 +63,7 @@ class Observer {
 
   // Returns the node on which the guest is executing, or kNoNode.
   virtual NodeId executes_on(const pb::Vm& vm) const = 0;
+  virtual bool has_ready_program(const pb::Vm& /*vm*/) const { return false; }
   // Returns whether the guest is executing according to its owner node, if that is known.
   virtual std::optional<bool> owner_reports_executing(const pb::Vm& vm) const = 0;
   // Returns Member::measured_downtime() of the owner node, or 0 if it has nothing to add. Returns

@@ -129,6 +129,7 @@ View::Text View::look_at_vm(const std::string& vm, std::string_view field) const
   const pb::Vm* row = state()->vm(vm);
   if (row == nullptr) return std::nullopt;
   if (field == "boot") return std::to_string(row->boots());
+  if (field == "ready") return flag(cluster_.has_ready_program(*row));
   if (field == "restarts") return std::to_string(row->restarts());
   if (field == "downtime") return look_at_downtime(*row);
   const NodeId where = cluster_.executes_on(*row);

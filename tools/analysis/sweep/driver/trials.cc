@@ -8,6 +8,8 @@
 #include "cluster/base/units.h"
 #include "tools/analysis/sweep/driver/interruption.h"
 #include "tools/analysis/sweep/program/missing_commands.h"
+#include "tools/analysis/sweep/service/service_faults.h"
+#include "tools/analysis/sweep/service/verdict.h"
 #include "tools/base/files.h"
 
 namespace failsim::cli::sweep {
@@ -113,7 +115,8 @@ bool has_chosen_exit_code(const Run& run) {
 
 }  // namespace
 
-void check_case_name(const std::string& typed) {
+void check_case_name(const std::string& typed, const Options& options) {
+  if (options.service) return void(service_case_named(typed, *options.service));
   std::istringstream steps(typed + "+");
   for (std::string step; std::getline(steps, step, '+');) {
     const std::size_t colon = step.rfind(':');
@@ -126,6 +129,7 @@ void check_case_name(const std::string& typed) {
 }
 
 Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs) const {
+  if (options_.service) return prepare_services(first, runs);
   RunPlan plan{.input = CommandInput::kEndsWhenRead};
   const Run& one = run_once(plan, first, runs);
   check_baseline(one, options_.allowed);
@@ -142,8 +146,26 @@ Preparation Trials::prepare(Runner& first, Runner& second, std::list<Run>& runs)
   return preparation;
 }
 
+// One baseline is enough, because each later run also begins without a fault.
+Preparation Trials::prepare_services(Runner& runner, std::list<Run>& runs) const {
+  const Run& run = run_once({}, runner, runs);
+  if (const std::optional<Problem> doubt = judge_service(run, {}).doubt) {
+    std::string sentence = doubt->text + ".";
+    sentence.front() = static_cast<char>(std::toupper(sentence.front()));
+    const bool is_late = doubt->text.find(" within ") != std::string::npos;
+    throw Failure{
+        {Code::kInvalidState, sentence, is_late ? "If it needs more time, raise --timeout." : ""},
+        kExitOfInconclusiveRun};
+  }
+  Preparation preparation;
+  preparation.usual.real = run.program.real_duration;
+  preparation.cases = service_cases(*run.service);
+  return preparation;
+}
+
 Case Trials::case_named(const std::string& typed, const Preparation& preparation,
                         Runner& runner) const {
+  if (options_.service) return service_case_named(typed, *options_.service);
   const std::size_t plus = typed.find('+');
   const Case& first = case_ending_with(preparation.cases, typed.substr(0, plus));
   if (plus == std::string::npos) return first;
@@ -176,8 +198,9 @@ void Trials::run_and_judge(RunPlan plan, const Preparation* preparation, Runner&
   const Run& run = run_once(plan, runner, runs);
   const Baseline* const baseline = preparation == nullptr ? nullptr : &preparation->baseline;
   Judgement& judgement = trial.judgement;
-  judgement = judge(run, options_.allowed, baseline);
-  if (baseline == nullptr || judgement.doubt) return;
+  judgement =
+      run.service ? judge_service(run, options_.allowed) : judge(run, options_.allowed, baseline);
+  if (baseline == nullptr || judgement.doubt || run.service) return;
   if (judgement.is_alarm_only_printed && uses_exit_codes(*preparation, runner)) {
     Baseline strict = *baseline;
     strict.uses_exit_codes = true;

@@ -15,7 +15,7 @@ namespace failsim::cli::sweep {
 inline constexpr int kExitOfInconclusiveRun = 3;
 
 // Throws a usage error unless the text has the form of a case, with known kinds of faults.
-void check_case_name(const std::string& typed);
+void check_case_name(const std::string& typed, const Options& options);
 
 // A method appends its runs to `runs`, even if it then throws a Failure or Interrupted.
 class Trials {
@@ -34,6 +34,7 @@ class Trials {
                 std::list<Run>& runs) const;
 
  private:
+  Preparation prepare_services(Runner& runner, std::list<Run>& runs) const;
   const Run& run_once(RunPlan plan, Runner& runner, std::list<Run>& runs,
                       const Run* previous = nullptr) const;
   void run_and_judge(RunPlan plan, const Preparation* preparation, Runner& runner,

@@ -11,6 +11,7 @@
 #include "tools/analysis/sweep/program/mocks.h"
 #include "tools/analysis/sweep/program/program.h"
 #include "tools/analysis/sweep/program/script_program.h"
+#include "tools/analysis/sweep/service/deployment.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/directory_cleanup.h"
 #include "tools/backend/owned_files.h"
@@ -74,6 +75,7 @@ void check_before_start(const Options& options) {
   put_script_programs_on_path();
   check_places(options);
   if (options.script) return check_script(options);
+  if (options.service) return check_programs(*options.service);
   check_program(options.command.front());
 }
 
@@ -81,6 +83,9 @@ std::list<Runner> start_runners(const Options& options, std::int64_t start_time_
                                 const std::function<void()>& before_setup) {
   set_user_agent(node::kSweepUserAgent);
   const fs::path scratch = guarded_scratch_folder(options);
+  // A service of root may change its user, and must still reach its folder.
+  if (options.service && ::geteuid() == 0)
+    fs::permissions(scratch, fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add);
   // Unlike the progress, these warnings are also printed with --output json.
   for (const std::string& warning : protect_host(options, scratch / "bin"))
     std::cerr << as_lines(warning) << '\n';

@@ -35,6 +35,7 @@ std::string request_phrase(const Step& step) {
 
 // Names are the user's text, so what has been filled in is not searched again.
 std::string clause_of(const Step& step) {
+  if (!step.clause.empty()) return step.clause;
   const std::map<std::string_view, std::string> values = {
       {"{request}", request_phrase(step)}, {"{node}", step.node}, {"{vm}", step.vm}};
   std::string clause;

@@ -24,6 +24,7 @@ struct Step {
   // Without the fault, the program went on to its next action or ended after this time.
   std::chrono::seconds usual_wait{0};
   bool is_for_monitor = false;
+  std::string clause = {};  // If this is set, it replaces the sentence of the fault.
 };
 // The faults of one run, in order. The baseline has none.
 using Case = std::vector<Step>;

@@ -7,6 +7,7 @@
 #include "tools/analysis/sweep/faults/active_fault.h"
 #include "tools/analysis/sweep/faults/monitor_scope.h"
 #include "tools/analysis/sweep/faults/opportunity.h"
+#include "tools/analysis/sweep/service/service_faults.h"
 
 namespace failsim::cli::sweep {
 namespace kinds {
@@ -249,11 +250,19 @@ std::span<const SweepFault> sweep_faults() {
   return kinds::kTable;
 }
 
-const SweepFault& sweep_fault_named(const std::string& name) {
+std::vector<const SweepFault*> faults_for(const Options& options) {
+  if (options.service) return service_faults();
+  std::vector<const SweepFault*> faults;
+  for (const SweepFault& fault : sweep_faults()) faults.push_back(&fault);
+  return faults;
+}
+
+const SweepFault& sweep_fault_named(const std::string& name,
+                                    const std::vector<const SweepFault*>& faults) {
   std::vector<std::string_view> names;
-  for (const SweepFault& fault : sweep_faults()) {
-    if (fault.name == name) return fault;
-    names.push_back(fault.name);
+  for (const SweepFault* fault : faults) {
+    if (fault->name == name) return *fault;
+    names.push_back(fault->name);
   }
   std::ranges::sort(names);
   const std::string near = nearest(name, names);
@@ -264,7 +273,7 @@ const SweepFault& sweep_fault_named(const std::string& name) {
 }
 
 void check_kinds(const Options& options) {
-  for (const std::string& name : options.kinds) sweep_fault_named(name);
+  for (const std::string& name : options.kinds) sweep_fault_named(name, faults_for(options));
 }
 
 bool is_selected(const SweepFault& fault, const Options& options) {

@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/analysis/sweep/options.h"
 #include "tools/analysis/sweep/run.h"
@@ -55,8 +56,11 @@ struct SweepFault {
 
 // The kinds that are likeliest to find a bug come first.
 std::span<const SweepFault> sweep_faults();
+// Returns those or, with --service, the kinds for services.
+std::vector<const SweepFault*> faults_for(const Options& options);
 // Throws a usage Failure that suggests a name if there is no such kind.
-const SweepFault& sweep_fault_named(const std::string& name);
+const SweepFault& sweep_fault_named(const std::string& name,
+                                    const std::vector<const SweepFault*>& faults = faults_for({}));
 
 // Throws the same Failure for a wrong name in --kinds.
 void check_kinds(const Options& options);

@@ -28,15 +28,17 @@ std::string in_front_of(const char* variable, const std::string& value, char sep
 }
 
 ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit) {
+                       std::chrono::milliseconds limit, const std::stop_token& stop) {
+  constexpr std::chrono::milliseconds kStopInterval{100};
   using Clock = std::chrono::steady_clock;
   const Clock::time_point began = Clock::now();
   ProgramEnd end;
   end.limit = limit;
   GuardedProgram program(words, environment);
-  while (!end.exit && end.duration < limit && end.output.size() <= kMostOutputBytes) {
+  while (!end.exit && end.duration < limit && end.output.size() <= kMostOutputBytes &&
+         !stop.stop_requested()) {
     pollfd readable{program.output(), POLLIN, 0};
-    ::poll(&readable, 1, static_cast<int>((limit - end.duration).count()));
+    ::poll(&readable, 1, static_cast<int>(std::min(limit - end.duration, kStopInterval).count()));
     end.exit = program.read(end.output);
     end.duration = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
   }
@@ -55,6 +57,22 @@ std::string printable(const std::string& output) {
     }
   }
   return as_lines(text);
+}
+
+std::vector<std::string> end_of_log(const std::string& log) {
+  constexpr std::size_t kLines = 20;
+  constexpr std::size_t kColumns = 300;
+  constexpr std::size_t kBytes = 32 << 10;
+  std::string text = printable(log.substr(log.size() - std::min(log.size(), kBytes)));
+  std::vector<std::string> lines;
+  while (lines.size() < kLines) {
+    text.erase(text.find_last_not_of(" \n") + 1);
+    if (text.empty()) break;
+    const std::size_t begin = text.rfind('\n') + 1;
+    lines.insert(lines.begin(), cut_to_columns(text.substr(begin), kColumns));
+    text.erase(begin);
+  }
+  return lines;
 }
 
 std::string last_line_of(const std::string& output) {

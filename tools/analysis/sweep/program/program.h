@@ -107,10 +107,12 @@ std::string in_front_of(const char* variable, const std::string& value, char sep
 
 // Runs one of the sweep's own programs in real time, without input. Any thread may call this.
 ProgramEnd run_program(const std::vector<std::string>& words, const Environment& environment,
-                       std::chrono::milliseconds limit);
+                       std::chrono::milliseconds limit, const std::stop_token& stop = {});
 
 // Returns the output without the escape sequences of terminals, as valid UTF-8.
 std::string printable(const std::string& output);
+// Returns at most the last twenty lines, each short enough for a message.
+std::vector<std::string> end_of_log(const std::string& log);
 // Returns the last line that is not blank, shortened for a message.
 std::string last_line_of(const std::string& output);
 

@@ -34,6 +34,8 @@ std::string replay_options(const Options& options) {
 }
 
 std::string replay_line(const Options& options, const std::string& name, const fs::path& report) {
+  if (options.service)
+    return "failsim run " + replay_options(options) + " --fault " + pastable_word(name);
   const fs::path as_typed = options.runs / report.filename();
   return "failsim fault sweep --only " + pastable_word(name) + " --baseline " +
          pastable_word(as_typed.string()) + " " + replay_options(options);

@@ -11,6 +11,7 @@
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/analysis/sweep/report/run_view.h"
 #include "tools/analysis/sweep/report/wording.h"
+#include "tools/analysis/sweep/service/service_report.h"
 
 namespace failsim::cli::sweep::html {
 namespace {
@@ -284,6 +285,7 @@ Chart chart_of(const RunView& view, const json::value& blamed) {
   add(node_lanes(*view.history, blame));
   add(quorum_lanes(run, *view.history, blame));
   add(outage_lanes(view));
+  if (run.service) add({client_lane(*run.service)});
   return chart;
 }
 

@@ -9,6 +9,7 @@
 #include "tools/analysis/sweep/report/html.h"
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/result.h"
+#include "tools/analysis/sweep/service/service_report.h"
 #include "tools/backend/client/http.h"
 
 namespace failsim::cli::sweep::html {
@@ -20,11 +21,13 @@ class MatrixPage {
       : result_(result), folder_(folder) {
     for (const json::value& action : baseline().at("actions").as_array())
       cells_.try_emplace(text_at(action, "name"));
-    for (const json::value& run : result.at("runs").as_array()) place(run.as_object());
+    for (const json::value& run : result.at("runs").as_array()) {
+      if (!run.as_object().contains(kServiceField)) place(run.as_object());
+    }
   }
 
   std::string markup() const {
-    return document("Fault sweep", summary() + findings() + matrix() +
+    return document("Fault sweep", summary() + findings() + matrix() + service_table() +
                                        list("Faults before the start", at_start_) +
                                        list("Failed reads", at_reads_) +
                                        list("Pairs of faults, by their first fault", pairs_) +
@@ -85,7 +88,9 @@ class MatrixPage {
     std::string tiles;
     for (const wording::Look& look : wording::kLooks) {
       const std::size_t count = wording::count_of(result_, look);
-      if (count == 0 && std::ranges::count(kOutcomeNames, look.name) == 0) continue;
+      if (count == 0 &&
+          (result_.contains("has_services") || std::ranges::count(kOutcomeNames, look.name) == 0))
+        continue;
       tiles += element("li", count == 0 ? "none" : look.name,
                        element("b", "", std::to_string(count)) +
                            element("span", "mark " + std::string(look.name), look.symbol) + " " +
@@ -128,7 +133,7 @@ class MatrixPage {
                           element("ul", "", others));
     }
     const wording::Look& look = wording::look_of(first);
-    const json::value& problem = first.at("problems").at(0);
+    const json::value problem(wording::first_problem(first));
     const std::string place = wording::place_text(first.at("origin"));
     const std::string heading = text_element("span", "tag", look.words) + " " +
                                 escaped(wording::brief_problem(problem)) + " " +
@@ -178,6 +183,25 @@ class MatrixPage {
            element("p", "small",
                    "Each mark opens a run. An empty cell was not run: the fault does not apply "
                    "there, or the case was left out.");
+  }
+
+  std::string service_table() const {
+    std::string rows;
+    for (const json::object* run : service_runs(result_)) {
+      const wording::Look& look = wording::look_of(*run);
+      const Row texts = service_row(*run);
+      std::string cells = element("th", "",
+                                  element("span", "mark " + std::string(look.name), look.symbol) +
+                                      " " + link(*run, texts.front()));
+      for (auto text = texts.begin() + 1; text != texts.end(); ++text)
+        cells += text_element("td", "", *text);
+      rows += element("tr", "", cells) + "\n";
+    }
+    if (rows.empty()) return "";
+    std::string head;
+    for (const std::string& heading : kServiceHeadings) head += text_element("th", "", heading);
+    return "<h2>All cases</h2>" +
+           element("div", "panel", element("table", "matrix list", element("tr", "", head) + rows));
   }
 
   static std::string list(std::string_view heading, const List& marks) {

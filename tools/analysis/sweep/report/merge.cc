@@ -23,7 +23,7 @@ constexpr const char* kResultSchema = R"({
   "baseline": {
     "requests": 0, "duration_ms": 0, "page": "", "changes": [{"name": "", "title": ""}],
     "passed": false, "monitor": false, "last_lines": [""], "missing_commands": [""],
-    "allowed": [""],
+    "allowed": [""], "acknowledged": 0,
     "actions": [{"name": "", "title": "", "?origin": ORIGIN}]},
   "warnings": [{"text": "", "allow": "", "?origin": ORIGIN}],
   "runs": [{
@@ -33,6 +33,9 @@ constexpr const char* kResultSchema = R"({
     "allow": "", "allowed": [""], "made_changes": 0, "needless_changes": 0, "missing_commands": [""],
     "unfinished": [{"check": "", "text": "", "?origin": ORIGIN}],
     "?origin": ORIGIN, "?fault_origin": ORIGIN}]})";
+constexpr const char* kServiceSchema = R"({
+  "acknowledged": 0, "?lost": 0, "longest_gap_ms": 0, "outage_ms": 0, "restarts": 0, "blackout_ms": 0,
+  "details": [""], "end_of_log": [""], "times": "", "repetitions": 0, "repeated": 0})";
 constexpr const char* kOriginSchema = R"({"script": "", "line": 0, "cmdlet": "", "source": ""})";
 
 const json::value& result_schema() {
@@ -64,6 +67,8 @@ bool is_valid_row(const json::value& run) {
   const json::value& verdict = run.at("verdict");
   const json::value* const evidence = run.as_object().if_contains("evidence");
   if (evidence != nullptr && !evidence->is_string()) return false;
+  const json::value* const service = run.as_object().if_contains("service");
+  if (service != nullptr && !fits_schema(*service, json::parse(kServiceSchema))) return false;
   if (!run.at("outcome").is_null() &&
       std::ranges::count(kOutcomeNames, text_at(run, "outcome")) == 0)
     return false;

@@ -87,8 +87,11 @@ void SweepProgress::finished(const json::object& run, Clock::time_point now) {
                        causes_.insert(finding_key(run)).second;
   const bool is_first_or_last = finished_ == 1 || finished_ == planned_;
   if (!is_news && (!is_first_or_last || output_.on_terminal())) return;
-  output_.phase(count_text() + wording::verdict_label(run) + "  " + as_one_line(name) + "  (" +
-                state_text(now) + ")");
+  output_.phase(count_text() + wording::verdict_label(run) + "  " + as_one_line(name) +
+                (is_news && run.contains("service")
+                     ? ": " + as_one_line(plain(run.at("problems").at(0)))
+                     : "") +
+                "  (" + state_text(now) + ")");
   last_line_ = now;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
@@ -17,6 +18,8 @@
 #include "tools/analysis/sweep/report/pages.h"
 #include "tools/analysis/sweep/report/text.h"
 #include "tools/analysis/sweep/run_account.h"
+#include "tools/analysis/sweep/service/service_faults.h"
+#include "tools/analysis/sweep/service/service_report.h"
 #include "tools/check/report/run_directory.h"
 
 namespace failsim::cli::sweep {
@@ -50,6 +53,7 @@ void add_environment_fields(const Options& options, json::object& result) {
     for (const std::string& name : options.mocks->functions) mocked.emplace_back(name);
     for (const std::string& name : options.mocks->modules) mocked.emplace_back("module " + name);
   }
+  if (options.service) result["has_services"] = true;
   result["mocked"] = std::move(mocked);
   result["interpreter"] = options.script ? "PowerShell 7" : "";
 }
@@ -74,7 +78,9 @@ std::vector<fs::path> source_folders(const Options& options) {
 }
 
 std::string reported_command(const Options& options) {
-  std::string text = options.script ? shell_word(options.script->file.string()) : "";
+  std::string text = options.script    ? shell_word(options.script->file.string())
+                     : options.service ? shell_word(options.service->path.string())
+                                       : "";
   for (const std::string& word : options.script ? options.script->arguments : options.command)
     text += (text.empty() ? "" : " ") + shell_word(options.secrets->redacted_argument(word));
   return characters_in(text) ? text : as_lines(text);  // JSON must be valid UTF-8.
@@ -82,26 +88,10 @@ std::string reported_command(const Options& options) {
 
 json::array selected_kinds(const Options& options) {
   json::array names;
-  for (const SweepFault& fault : sweep_faults()) {
-    if (is_selected(fault, options)) names.emplace_back(fault.name);
+  for (const SweepFault* fault : faults_for(options)) {
+    if (is_selected(*fault, options)) names.emplace_back(fault->name);
   }
   return names;
-}
-
-json::array last_output_lines(const std::string& output) {
-  constexpr std::size_t kLines = 20;
-  constexpr std::size_t kColumns = 300;
-  constexpr std::size_t kBytes = 32 << 10;
-  std::string text = printable(output.substr(output.size() - std::min(output.size(), kBytes)));
-  json::array lines;
-  while (lines.size() < kLines) {
-    text.erase(text.find_last_not_of(" \n") + 1);
-    if (text.empty()) break;
-    const std::size_t begin = text.rfind('\n') + 1;
-    lines.emplace(lines.begin(), cut_to_columns(text.substr(begin), kColumns));
-    text.erase(begin);
-  }
-  return lines;
 }
 
 const char* fault_position(const Request& request) {
@@ -228,6 +218,7 @@ json::object Report::baseline_json(const Run& run) const {
           {"missing_commands",
            json::array(run.program.missing_commands.begin(), run.program.missing_commands.end())},
           {"allowed", json::array()},
+          {"acknowledged", run.service ? run.service->acknowledged_ns.size() : 0},
           {"warnings", json::array()}};
 }
 
@@ -285,6 +276,9 @@ json::object Report::row_of(const Trial& trial) const {
       {"fault_origin", sources_.describe(step.request.origin)},
       {"replay", trial.replay}};
   add_program_fields(trial, row);
+  if (options_.service) row["outcome"] = nullptr;
+  if (!trial.runs.empty() && trial.runs.front()->service)
+    row[kServiceField] = service_json(*trial.runs.front(), has_step ? blackout_of(step) : 0);
   for (const auto& [key, value] : trial.fields) row[key] = value;
   return options_.secrets->redacted(std::move(row));
 }
@@ -294,7 +288,9 @@ std::string Report::write_output(const std::string& stem,
   std::string output;
   for (const Run* run : runs) {
     if (run != runs.front()) output += "\n--- The second run ---\n";
-    output += run->program.output;
+    if (!run->service) output += run->program.output;
+    for (const auto& [heading, log] : logs_in(run->service.value_or(ServiceRun())))
+      output.append("--- ").append(heading).append(" ---\n").append(log).append("\n");
     if (run->other_copy) output += "\n--- The second copy ---\n" + run->other_copy->output;
   }
   return write(stem + ".txt", output);
@@ -318,6 +314,14 @@ json::object Report::add_run(std::size_t number, const Trial& trial) {
   const std::lock_guard lock(mutex_);
   rows_[number] = row;
   return row;
+}
+
+void Report::add_repetition(std::size_t number, bool has_failed) {
+  const std::lock_guard lock(mutex_);
+  json::value& service = rows_.at(number).at(kServiceField);
+  const std::uint64_t repetitions = number_at(service, "repetitions");
+  if (has_failed) service.at("repeated") = number_at(service, "repeated") + 1;
+  service.at("repetitions") = repetitions + 1;
 }
 
 json::object Report::finish(std::uint64_t not_run, Ending ending, const std::string& error) {
@@ -349,7 +353,7 @@ json::object Report::finish_without_baseline(const std::vector<const Run*>& runs
                                              const std::string& error) {
   if (!runs.empty()) {
     baseline_ = baseline_json(*runs.back());
-    baseline_["last_lines"] = last_output_lines(runs.back()->program.output);
+    baseline_["last_lines"] = json::value_from(end_of_log(runs.back()->program.output));
     baseline_["output_file"] = write_output("baseline", runs);
     baseline_["page"] = write(
         kBaselinePage, html::baseline_page(error.empty() ? "The sweep was interrupted." : error, {},

@@ -49,6 +49,9 @@ class Report {
   // not pass, or if --only named it. Several threads may call this at once.
   json::object add_run(std::size_t number, const Trial& trial);
 
+  // Counts another run of a service's case that has failed.
+  void add_repetition(std::size_t number, bool has_failed);
+
   // Each of the following completes the report, and returns the result.
   json::object finish(std::uint64_t not_run, Ending ending, const std::string& error = "");
   // `runs` are the runs without faults that were made, and `error` says what is wrong with them.

@@ -7,6 +7,7 @@
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/analysis/sweep/report/run_view.h"
 #include "tools/analysis/sweep/run_account.h"
+#include "tools/analysis/sweep/service/service_report.h"
 
 namespace failsim::cli::sweep::html {
 namespace {
@@ -48,6 +49,17 @@ std::string output_section(const std::string& heading, const ProgramEnd& end,
   const std::string rows = output_rows(end, from, began_ns);
   return element("h2", "", heading) + text_element("p", "", sentences) +
          (rows.empty() ? "" : element("div", "panel", element("table", "log", rows)));
+}
+
+std::string log_sections(const ServiceRun& run) {
+  std::string sections;
+  for (const auto& [heading, log] : logs_in(run)) {
+    const std::string end =
+        printable(log.substr(log.size() - std::min(log.size(), kOutputBytesShown)));
+    sections += text_element("h2", "", heading) +
+                text_element("pre", "panel", end.empty() ? "It is empty." : end);
+  }
+  return sections;
 }
 
 std::string incident_markup(const RunView& view, const incident::Incident& one) {
@@ -115,12 +127,17 @@ std::string run_sections(const std::vector<const Run*>& runs, const SourceLines&
     const RunView view(*run, sources);
     const std::string which = run == runs.front() ? "" : " in the second run";
     body += element("h2", "", "Timeline" + which) + chart_markup(chart_of(view, blamed));
-    body += element("p", "small",
-                    "Long waits are drawn shorter. Changes are blue, reads are grey, errors "
-                    "are red, and outages are striped. The program ended at the dashed line. Point "
-                    "at a bar for details.");
+    body += element(
+        "p", "small",
+        std::string("Long waits are drawn shorter. ") +
+            (run->service
+                 ? "Acknowledged writes are blue, lost ones are red, and outages are striped. "
+                 : "Changes are blue, reads are grey, errors are red, and outages are striped. The "
+                   "program ended at the dashed line. ") +
+            "Point at a bar for details.");
     body += timeline_caveats(*run);
-    body += output_section("Output" + which, run->program, run->began_ns);
+    body += run->service ? log_sections(*run->service)
+                         : output_section("Output" + which, run->program, run->began_ns);
     if (run->other_copy)
       body += output_section("Output of the second copy", *run->other_copy, run->began_ns);
     body += account_section(view, which);
@@ -141,8 +158,12 @@ std::string outcome_card(const json::object& row) {
     more.push_back({"unfinished", text_at(left, "text")});
   return card(
       wording::look_of(row).name, wording::outcome_text(row),
-      problems.empty() ? "The run passed." : plain(problems.front()),
-      detail_list(details) +
+      problems.empty() ? "The run passed." : wording::first_problem(row),
+      (row.contains(kServiceField)
+           ? text_element("p", "",
+                          service_sentence(row) + " " + text_at(row.at(kServiceField), "times"))
+           : "") +
+          detail_list(details) +
           (more.size() <= kProblemsOpen
                ? detail_list(more)
                : disclosure(std::to_string(more.size()) + " more problems", detail_list(more))));

@@ -6,6 +6,7 @@
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/report/result.h"
 #include "tools/analysis/sweep/report/wording.h"
+#include "tools/analysis/sweep/service/service_report.h"
 #include "tools/base/junit.h"
 
 namespace failsim::cli::sweep {
@@ -80,6 +81,7 @@ void add_count_lines(const json::object& result, SummaryLines& lines) {
   if (result.at("not_run") != 0) sentences += " " + wording::not_run_sentence(result);
   for (const std::string& gap : gaps_of(result)) sentences += " " + as_one_line(gap);
   lines.push_back(sentences);
+  if (result.contains("has_services")) return;
   for (const wording::Look& look : wording::kLooks) {
     std::string count = std::to_string(wording::count_of(result, look));
     if (count == "0") continue;
@@ -116,6 +118,9 @@ std::vector<std::string> summary_lines(const json::object& result) {
       lines.push_back(as_one_line(note));
     return lines;
   }
+  std::vector<Row> table;
+  for (const json::object* run : service_runs(result)) table.push_back(service_row(*run));
+  if (!table.empty()) lines.push_back("\n" + format_table(kServiceHeadings, table));
   add_count_lines(result, lines);
   const std::vector<Finding> findings = findings_of(result);
   for (std::size_t i = 0; i < std::min(findings.size(), kFindingsShown); ++i)
@@ -132,6 +137,10 @@ std::vector<std::string> outcome_lines(const json::object& run) {
   constexpr std::size_t kProblemsShown = 8;
   const json::array& left = run.at("unfinished").as_array();
   SummaryLines lines = {"Outcome: " + wording::outcome_text(run) + "."};
+  if (run.contains(kServiceField)) {
+    lines.front() += " " + service_sentence(run);
+    lines.push_back(text_at(run.at(kServiceField), "times"));
+  }
   if (run.at("verdict") != "pass") {
     lines.push_back(as_one_line(wording::headline(run)));
     add_detail_lines(wording::details_of(run), lines);

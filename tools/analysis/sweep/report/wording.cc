@@ -8,6 +8,7 @@
 #include "cluster/base/units.h"
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/judge/judgement.h"
+#include "tools/analysis/sweep/service/service_report.h"
 
 namespace failsim::cli::sweep::wording {
 namespace {
@@ -44,6 +45,10 @@ class Tally {
  private:
   std::map<std::string, std::pair<std::size_t, std::string>> kinds_;
 };
+
+bool has_fault_in_headline(const json::object& run) {
+  return run.contains(kServiceField) && run.at("verdict") == "fail";
+}
 
 }  // namespace
 
@@ -87,8 +92,13 @@ std::string verdict_label(const json::object& run) {
   return verdict == "pass" ? "pass" : verdict == "fail" ? "FAIL" : "INCONCLUSIVE";
 }
 
+std::string first_problem(const json::object& run) {
+  return plain(run.at("problems").at(0)) +
+         (has_fault_in_headline(run) ? " " + text_at(run, "when") : "");
+}
+
 std::string headline(const json::object& run) {
-  return verdict_label(run) + "  " + plain(run.at("problems").at(0));
+  return verdict_label(run) + "  " + first_problem(run);
 }
 
 std::string brief_problem(const json::value& problem) {
@@ -121,7 +131,10 @@ std::vector<Detail> warning_details(const json::value& warning) {
 
 std::vector<Detail> details_of(const json::object& run) {
   std::vector<Detail> details;
-  if (run.at("when") != "") details.push_back({"", text_at(run, "when")});
+  if (run.at("when") != "" && !has_fault_in_headline(run))
+    details.push_back({"", text_at(run, "when")});
+  if (run.contains(kServiceField))
+    std::ranges::copy(service_details(run), std::back_inserter(details));
   const auto add_origin = [&](const std::string& label, const json::value& origin) {
     for (const Detail& detail : origin_details(label, origin)) details.push_back(detail);
   };
@@ -144,6 +157,11 @@ std::string baseline_sentence(const json::object& result) {
   const json::value& baseline = result.at("baseline");
   const bool has_passed = baseline.at("passed").as_bool();
   if (!has_passed && ending_of(result) != Ending::kBaselineFailed) return "Baseline: not finished.";
+  if (result.contains("has_services")) {
+    return "Baseline: " + counted(number_at(baseline, "acknowledged"), "acknowledged write") +
+           (has_passed ? "; passed in " : "; failed after ") +
+           show_duration_ms(number_at(baseline, "duration_ms")) + ".";
+  }
   const std::size_t changes = baseline.at("changes").as_array().size();
   return "Baseline: " + counted(number_at(baseline, "requests"), "request") + ", " +
          std::to_string(changes) + " of them " + (changes == 1 ? "a change" : "changes") +
@@ -212,7 +230,7 @@ std::vector<std::string> notes_of(const json::object& result) {
       unfinished.add(text_at(left.front(), "check"), text_at(left.front(), "text") + ".");
     if (run.at("prompt") != "") prompts.add("", "\"" + text_at(run, "prompt") + "\"");
   }
-  std::vector<std::string> notes;
+  std::vector<std::string> notes = service_notes(service_runs(result));
   unfinished.describe(" passed, but left work for the operator", notes);
   prompts.describe(" stopped at a prompt that no --answer matches", notes);
   for (const std::string& note : environment_notes(result)) notes.push_back(note);

@@ -40,6 +40,8 @@ std::size_t count_of(const json::object& result, const Look& look);
 std::string time_text(std::uint64_t milliseconds);
 // Returns "pass", "FAIL" or "INCONCLUSIVE".
 std::string verdict_label(const json::object& run);
+// For a service, it includes the fault.
+std::string first_problem(const json::object& run);
 // Returns the label and the first problem of a run that did not pass.
 std::string headline(const json::object& run);
 // Leaves out the exit code and the quoted output, which the headline already has.
