@@ -45,15 +45,15 @@ struct BootPlan {
 
 // The builder and init send these on the channel.
 namespace boot_message {
-inline constexpr char kInit[] = "i";     // The ID of the process follows.
-inline constexpr char kDisk[] = "d";     // It carries /dev/fuse. Init then needs the server.
-inline constexpr char kOwnDisk[] = "o";  // It is like kDisk, in a namespace with only one user.
-inline constexpr char kTraps[] = "t";    // It carries the program's listener (trapped_calls.h).
+inline constexpr char kInit[] = "i";        // The ID of the process follows.
+inline constexpr char kDisk[] = "d";        // It carries /dev/fuse. Init then needs the server.
+inline constexpr char kOwnDisk[] = "o";     // It is like kDisk, in a namespace with only one user.
+inline constexpr char kTraps[] = "t";       // It carries the program's listener (trapped_calls.h).
 inline constexpr char kCheckTraps[] = "u";  // It carries that of a healthcheck.
-inline constexpr char kStarted[] = "s";  // The program has been forked.
-inline constexpr char kFailed[] = "f";   // The reason follows. It can replace any other message.
-inline constexpr char kChecked[] = "h";  // The healthcheck's exit code and its output follow.
-inline constexpr char kExited[] = "x";   // The program's exit code follows. Init awaits kRestart.
+inline constexpr char kStarted[] = "s";     // The program has been forked.
+inline constexpr char kFailed[] = "f";      // The reason follows. It can replace any other message.
+inline constexpr char kChecked[] = "h";     // The healthcheck's exit code and its output follow.
+inline constexpr char kExited[] = "x";  // The program's exit code follows. Init awaits kRestart.
 // The keeper sends these.
 inline constexpr char kShutdown[] = "q";  // It is about to signal the program.
 inline constexpr char kCheck[] = "c";

@@ -85,7 +85,8 @@ ip::tcp::endpoint address_in(const CallNotice& call) {
   const iovec own = {name.data(), size};
   // NOLINTNEXTLINE(performance-no-int-to-ptr): It is an address in the program.
   const iovec theirs = {reinterpret_cast<void*>(call.call.args[1]), size};
-  if (::process_vm_readv(static_cast<pid_t>(call.thread), &own, 1, &theirs, 1, 0) < ssize_t{sizeof(sockaddr_in)})
+  if (::process_vm_readv(static_cast<pid_t>(call.thread), &own, 1, &theirs, 1, 0) <
+      ssize_t{sizeof(sockaddr_in)})
     name.data()->sa_family = AF_MAX;
   return name;
 }

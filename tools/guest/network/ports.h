@@ -29,8 +29,8 @@ class Ports {
   Ports(boost::asio::io_context& io, const NetworkNamespace& space, Relays& relays, Address own,
         Outside outside);
 
-  // Takes the program's `listen` or `bind`, or a healthcheck's `connect`, and returns the answer for
-  // trapped_calls.h.
+  // Takes the program's `listen` or `bind`, or a healthcheck's `connect`, and returns the answer
+  // for trapped_calls.h.
   std::optional<int> take(const CallNotice& call);
   // Call it after the flow of the relays has changed.
   void follow_flow();

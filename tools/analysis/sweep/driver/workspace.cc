@@ -83,9 +83,6 @@ std::list<Runner> start_runners(const Options& options, std::int64_t start_time_
                                 const std::function<void()>& before_setup) {
   set_user_agent(node::kSweepUserAgent);
   const fs::path scratch = guarded_scratch_folder(options);
-  // A service of root may change its user, and must still reach its folder.
-  if (options.service && ::geteuid() == 0)
-    fs::permissions(scratch, fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add);
   // Unlike the progress, these warnings are also printed with --output json.
   for (const std::string& warning : protect_host(options, scratch / "bin"))
     std::cerr << as_lines(warning) << '\n';

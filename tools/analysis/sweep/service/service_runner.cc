@@ -36,6 +36,17 @@ void copy_tree(const Deployment& deployment, const fs::path& from, const fs::pat
     fail(Code::kInvalidState, "Copying the files of the services " + ending_text(end), "");
 }
 
+// A service of root may change its user, and must still reach its folder.
+fs::path reachable_folder_in(const fs::path& job) {
+  fs::path folder = job / "services";
+  make_directories(folder);
+  for (const fs::path& path : {folder, job, job.parent_path()}) {
+    if (::geteuid() == 0)
+      fs::permissions(path, fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add);
+  }
+  return folder;
+}
+
 std::string time_text(milliseconds time) {
   return show_duration_ms(static_cast<std::uint64_t>(time.count()));
 }
@@ -271,7 +282,7 @@ ServiceRunner::ServiceRunner(const Options& options, Client& client, const fs::p
                              const Environment& environment)
     : options_(options),
       client_(client),
-      folder_(folder / "services"),
+      folder_(reachable_folder_in(folder)),
       environment_(environment),
       deployment_(*options.service, client, folder_, environment) {
   for (const char* name : {kWorkloadFolder, kCheckFolder})
