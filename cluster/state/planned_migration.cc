@@ -31,6 +31,8 @@ std::optional<Error> parameters_refused(const pb::MigrationParameters& parameter
                "Leave the limit out, or give a positive one.");
   }
   if (auto error = blackout_refused(parameters.blackout_ns())) return error;
+  if (parameters.max_downtime_ns() != 0 && parameters.blackout_ns() > parameters.max_downtime_ns())
+    return bad("The blackout is longer than --max-downtime.", "Leave out one of them.");
   if (const std::uint64_t limit = parameters.bandwidth_bytes_per_second(); limit != 0) {
     if (auto error = bandwidth_refused(limit)) return error;
   }

@@ -1,5 +1,6 @@
 // Takes any text as a timed fault, as the headers that name a request's sender, as two outputs that
-// a form feed separates, and as a stored case.
+// a form feed separates, as a stored case, as a service file, and as the name of a service's case.
+#include <algorithm>
 #include <exception>
 #include <string>
 
@@ -9,6 +10,7 @@
 #include "tools/analysis/sweep/driver/timed_faults.h"
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/judge/output_pattern.h"
+#include "tools/analysis/sweep/service/service_faults.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -62,6 +64,37 @@ void fuzz_stored_case(const std::string& text) {
   require(name_of(again) == name_of(faults) && sentence_of(again) == sentence_of(faults));
 }
 
+// In a valid file, every address has a service, and no name can leave the folder of the copies.
+void fuzz_service_file(const std::string& text) {
+  std::vector<scenario::Problem> problems;
+  const ServiceFile file = parse_service_file(text, problems);
+  if (!problems.empty()) return;
+  require(!file.services.empty() && file.services.size() <= kMostServices);
+  for (const Service& service : file.services) {
+    require(!service.command.empty() && service.name.front() != '.' &&
+            service.name.find('/') == std::string::npos);
+    for (const std::string& word : service.command) {
+      require(word == with_addresses(word, [&](const std::string& name) {
+                require(name.empty() ||
+                        std::ranges::count(file.services, name, &Service::name) == 1);
+                return name.empty() ? "{address}" : "{address:" + name + "}";
+              }));
+    }
+  }
+}
+
+void fuzz_service_case(const std::string& text) {
+  ServiceFile file;
+  file.services = {{"db"}};
+  try {
+    const Case faults = service_case_named(text, file);
+    require(name_of(service_case_named(name_of(faults), file)) == name_of(faults));
+    require(blackout_of(faults.front()) >= 0 && disk_seed_of(faults.front()).value_or(1) % 2 == 1);
+  } catch (const Failure& failure) {
+    require(!failure.error.message.empty());
+  }
+}
+
 }  // namespace
 }  // namespace failsim::cli::sweep
 
@@ -71,5 +104,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   failsim::cli::sweep::fuzz_sender(text);
   failsim::cli::sweep::fuzz_outputs(text);
   failsim::cli::sweep::fuzz_stored_case(text);
+  failsim::cli::sweep::fuzz_service_file(text);
+  failsim::cli::sweep::fuzz_service_case(text);
   return 0;
 }

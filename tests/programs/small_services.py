@@ -55,10 +55,10 @@ def serve(kind, setting):
     socketserver.TCPServer(("", PORT), Handler).serve_forever()
 
 
-def write_lines(address):
+def write_lines(address, prefix=""):
     with socket.create_connection((address, PORT)).makefile("rw") as link:
         for number in range(10**9):
-            line = f"{os.environ['FAILSIM_WORKLOAD_START']}-{number}\n"
+            line = f"{prefix}{os.environ['FAILSIM_WORKLOAD_START']}-{number}\n"
             print(line, end="", file=link, flush=True)
             if link.readline() != line:
                 sys.exit("The server has closed the connection.")

@@ -214,9 +214,10 @@ def test_a_program_reaches_the_loopback_of_this_machine(agent, address):
         port = tcp.getsockname()[1]
         udp.bind((address, port))
         traffic.in_background(lambda: tcp.accept()[0].sendall(b"?" * 100_000))
-        traffic.in_background(lambda: udp.sendto(*udp.recvfrom(1)))
+        echo = traffic.in_background(lambda: udp.sendto(*udp.recvfrom(1)))
         assert agent(f"len(traffic.opened('tcp', {address!r}, {port}).makefile('rb').read())") == 100_000
         assert agent(f"traffic.echoes('udp', {address!r}, port={port})") is True
+        echo.join()  # A socket stays bound while a call uses it.
     for protocol in "tcp", "udp":
         assert agent(f"traffic.echoes({protocol!r}, {address!r}, port={port})") == "ECONNREFUSED"
     agent("traffic.serve('127.0.0.1')")

@@ -14,7 +14,9 @@ arrivals = []  # These are the times and the contents of what has reached the si
 
 
 def in_background(work, *arguments):
-    threading.Thread(target=work, args=arguments, daemon=True).start()
+    thread = threading.Thread(target=work, args=arguments, daemon=True)
+    thread.start()
+    return thread
 
 
 def serve(address=""):

@@ -6,6 +6,7 @@ failsim_test(failsim_cli_test
     analysis/sweep_fuzz_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/sweep_fuzz.cc
     analysis/sweep_report_test.cc
+    analysis/sweep_service_test.cc
     analysis/sweep_test.cc
     backend/client/output_test.cc
     backend/client/registry_test.cc

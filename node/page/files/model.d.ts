@@ -129,6 +129,7 @@ export type GuestProgram = {
   name: string;
   address: string;
   state: string;
+  is_ready: boolean;
   starts: number;
   pauses: number;
   runs: Array<ProgramRun>;

@@ -14,10 +14,12 @@ namespace {
 
 TEST(SweepFuzz, HoldsForChangedSeeds) {
   const std::filesystem::path folder = FAILSIM_SOURCE_DIR "/tests/fuzz/seeds/sweep_fuzz";
-  constexpr const char* kParts[] = {"",  " ",  "\n", "-",    "+",  ":",    "*",
-                                    "%", "; ", " (", " at=", "\"", "\xff", "99999999999"};
+  constexpr const char* kParts[] = {"",     " ",           "\n",        "-",  "+",    ":",
+                                    "*",    "%",           "; ",        " (", " at=", "\"",
+                                    "\xff", "99999999999", "{address:", "}"};
   std::mt19937_64 random(9);
-  for (const char* name : {"timed-fault", "user-agent", "origin", "outputs", "case"}) {
+  for (const char* name :
+       {"timed-fault", "user-agent", "origin", "outputs", "case", "service-file", "service-case"}) {
     const std::string seed = content_of(folder / name);
     ASSERT_FALSE(seed.empty()) << name;
     for (int i = 0; i < 300; ++i) {

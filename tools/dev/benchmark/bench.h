@@ -34,6 +34,7 @@ void bench_winrm(const Options& options, Report& report);
 void bench_programs(const Options& options, Report& report);
 void bench_disk(const Options& options, Report& report);
 void bench_network(const Options& options, Report& report);
+void bench_services(const Options& options, Report& report);
 void bench_busy_programs(const Options& options, Report& report);
 void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);

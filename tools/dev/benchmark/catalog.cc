@@ -51,6 +51,7 @@ std::vector<Bench> all_benches() {
        bench_disk},
       {"network", "Redis between VMs and from this machine, beside Toxiproxy", Chosen::kByAll,
        bench_network},
+      {"services", "the sweeps of Redis and of Sentinel", Chosen::kByAll, bench_services},
       {"programs-busy", "the stops of a guest program beside two busy loops, for --count minutes",
        Chosen::kByName, bench_busy_programs},
       {"search", "the processor time of scenarios and seeds, beside the release 1bf982ad",

@@ -66,6 +66,10 @@ void bench_network(const Options& options, Report& report) {
                  report);
 }
 
+void bench_services(const Options&, Report& report) {
+  report_figures({kProgramsRunner, beside("failsim"), "--measure", "services"}, report);
+}
+
 void bench_busy_programs(const Options& options, Report& report) {
   const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
   report_figures(

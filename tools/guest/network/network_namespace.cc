@@ -34,6 +34,7 @@ void enter(NetworkNamespace::Kind kind, int other) {
 }
 
 // A request is "open FLAGS PATH" or "socket DOMAIN TYPE PROTOCOL". The reply has the errno.
+// A second message follows when this process has closed its copy, which would keep a port bound.
 void serve(int channel) {
   while (const std::optional<ChannelMessage> request = receive_message(channel)) {
     std::istringstream words(request->text);
@@ -42,9 +43,11 @@ void serve(int channel) {
     int numbers[3] = {};
     words >> verb >> numbers[0];
     verb == "open" ? words >> path : words >> numbers[1] >> numbers[2];
-    const FileDescriptor made(verb == "open" ? ::open(path.c_str(), numbers[0])
-                                             : ::socket(numbers[0], numbers[1], numbers[2]));
+    FileDescriptor made(verb == "open" ? ::open(path.c_str(), numbers[0])
+                                       : ::socket(numbers[0], numbers[1], numbers[2]));
     send_message(channel, std::to_string(errno), made.get());
+    made = FileDescriptor();
+    send_message(channel, "closed");
   }
 }
 
@@ -88,6 +91,7 @@ NetworkNamespace::~NetworkNamespace() {
 FileDescriptor NetworkNamespace::ask(const std::string& request, const std::string& what) const {
   send_message(channel_.get(), request);
   std::optional<ChannelMessage> reply = receive_message(channel_.get());
+  receive_message(channel_.get());
   if (reply && reply->file.get() >= 0) return std::move(reply->file);
   errno = reply ? std::stoi(reply->text) : ESRCH;
   fail_errno(what + " failed", "");

@@ -103,6 +103,9 @@ JunitCase junit_case_of(const json::object& run) {
        as_one_line(plain(run.at("problems").at(0)) + " " + text_at(run, "when") +
                    (place.empty() ? "" : "; look at " + place)),
        as_lines(text_at(run, "replay"))});
+  if (!run.contains(kServiceField)) return test;
+  for (const wording::Detail& detail : service_details(run))
+    test.problems.back().text += "\n" + detail_text(detail);
   return test;
 }
 

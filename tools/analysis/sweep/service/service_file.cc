@@ -129,7 +129,9 @@ std::string with_addresses(const std::string& word,
     const std::size_t name = word[at] == ':' ? at + 1 : at;
     const std::size_t end = name == at ? at : word.find_first_not_of(kNameCharacters, name);
     // "${address}" is a variable of the shell.
-    if (end >= word.size() || word[end] != '}' || (begin != 0 && word[begin - 1] == '$')) continue;
+    if (end >= word.size() || word[end] != '}' || (name != at && end == name) ||
+        (begin != 0 && word[begin - 1] == '$'))
+      continue;
     text += word.substr(copied, begin - copied) + address_of(word.substr(name, end - name));
     copied = at = end + 1;
   }
