@@ -65,6 +65,7 @@ prepare_tidy() {
   # Every unit gets the definitions of all targets; the value of a string does not matter.
   { printf '%s\n' -std=c++20 -I. -isystem "$tidy_folder/generated" -Wno-deprecated-declarations \
       -Wreserved-identifier
+    sed -n 's/^FUSE_HEADERS:PATH=/-isystem/p' "$tidy_folder/CMakeCache.txt"
     grep -oP ' \K-D\w+(=\S+)?' "$tidy_folder/compile_commands.json" | sed -E 's/=.*".*/="text"/' | sort -u
   } >"$tidy_folder/flags"
   { git grep -hE '^#include <[a-z_]+>' -- '*.cc' '*.h' | grep -oE '^#include <[a-z_]+>' | sort -u

@@ -209,6 +209,7 @@ def become_ordinary_user(failsim, scratch):
     (scratch / "bin").mkdir()
     for name in failsim.name, "failsim-node":
         shutil.copy(failsim.with_name(name), scratch / "bin")
+    shutil.copytree(failsim.parents[1] / "share/failsim", scratch / "share/failsim")
     user = pwd.getpwnam("nobody")
     for path in scratch, *scratch.rglob("*"):
         os.chown(path, user.pw_uid, user.pw_gid)

@@ -1,4 +1,3 @@
-#!/usr/bin/perl
 # notes.pl serve [sync] | write ADDRESS | list ADDRESS: the server and the clients of notes.yaml.
 # The server appends each line to a file, and then echoes it. An empty line asks for the file.
 use strict;

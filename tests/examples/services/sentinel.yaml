@@ -1,5 +1,5 @@
 # Three members of Redis, each with a Sentinel. A primary that is cut off or paused goes on taking writes, which are lost.
-# To lose none, change REPLICAS to 1, and appendfsync to always.
+# With REPLICAS=1 and appendfsync always, one loss remains: after a blackout, a replica can still follow the old primary.
 failsim-service: 1
 services:
   r1: &member

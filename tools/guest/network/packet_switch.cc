@@ -37,8 +37,9 @@ std::uint64_t PacketSwitch::cut_on(Place from, Place to, NetworkId network) cons
 NetworkId PacketSwitch::route(Place from, Place to, std::uint64_t& cut) const {
   const auto first_open = [&](NetworkSet networks) -> NetworkId {
     for (NetworkId network = 1; network <= kLastNetwork; ++network) {
-      if ((networks & bit_of(network)) != 0 && (cut = cut_on(from, to, network)) == 0)
-        return network;
+      if ((networks & bit_of(network)) == 0) continue;
+      cut = cut_on(from, to, network);
+      if (cut == 0) return network;
     }
     return 0;
   };

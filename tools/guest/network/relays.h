@@ -21,8 +21,8 @@ inline constexpr std::size_t kMostRelays = 4096;
 using Socket = boost::asio::ip::tcp::socket;
 
 template <typename Protocol>
-typename Protocol::endpoint endpoint_for(Endpoint endpoint) {
-  return {boost::asio::ip::address_v4(endpoint.address), endpoint.port};
+auto endpoint_for(Endpoint endpoint) {
+  return typename Protocol::endpoint(boost::asio::ip::address_v4(endpoint.address), endpoint.port);
 }
 
 // Makes a TCP socket of this machine drop all segments without an answer, or ends that.

@@ -164,7 +164,8 @@ class Cluster:
             raise TypeError('The command must be a list of words, such as ["redis-cli", "ping"].')
         words = [self._program, "--dir", str(self.directory), "guest", "exec", "--on", node, "--", *map(str, command)]
         captures = not {"stdout", "stderr"} & options.keys()
-        return subprocess.run(words, **{"capture_output": captures, "text": True, **options})
+        return subprocess.run(words, capture_output=options.pop("capture_output", captures),
+                              text=options.pop("text", True), **options)
 
     def wait(self, condition: str, timeout: float = 30, *, since: int | None = None) -> None:
         """Waits as `failsim wait` does. Raises TimeoutError after `timeout` seconds of the cluster's time."""

@@ -48,8 +48,8 @@ std::string loss_sentence(const Run& run) {
   const auto time = [origin](std::int64_t at) {
     return span_text(std::abs(at - origin)) + (at < origin ? " before" : " after");
   };
-  std::vector<std::string> examples;
-  for (const std::string& one : audit.examples) examples.push_back("\"" + one + "\"");
+  std::vector<std::string> examples = audit.examples;
+  for (std::string& one : examples) one = "\"" + one + "\"";
   const std::string first = time(audit.lost_ns.front());
   const std::string last = time(audit.lost_ns.back());
   return "the lost writes, such as " + incident::first_few(examples) + ", were acknowledged " +
@@ -171,6 +171,7 @@ std::vector<std::string> service_notes(const std::vector<const json::object*>& r
 
 std::vector<std::pair<std::string, std::string>> logs_in(const ServiceRun& run) {
   std::vector<std::pair<std::string, std::string>> logs;
+  logs.reserve(run.vms.size());
   for (const ServiceVm& vm : run.vms) logs.emplace_back("The log of " + vm.name, vm.log);
   if (!run.workload_errors.empty()) logs.emplace_back("The workload's errors", run.workload_errors);
   if (!run.check_errors.empty())

@@ -113,6 +113,7 @@ class ServiceRunner::Attempt {
 
   bool writes_undisturbed() {
     std::vector<std::uint64_t> starts;
+    starts.reserve(seen_.vms.size());
     for (const ServiceVm& vm : seen_.vms) starts.push_back(deployment_.status_of(vm.name).starts);
     deployment_.sleep(kTrafficTime);
     if (!takes_writes("the workload stopped acknowledging writes for ", 1)) return false;
@@ -195,6 +196,15 @@ class ServiceRunner::Attempt {
     return false;
   }
 
+  // TCP doubles its wait after each lost retransmission. So after a fault, one VM may wait for
+  // another as long again as the fault has lasted.
+  milliseconds longest_backoff() const {
+    std::int64_t longest = 0;
+    for (const auto& fault : run_.faults)
+      longest = std::max(longest, fault.until_ns - fault.from_ns);
+    return milliseconds(seen_.vms.size() > 1 ? longest / kMillisecond : 0);
+  }
+
   // The patience begins again whenever fewer writes are missing.
   void check(const Acknowledgements& acknowledged) {
     using Clock = std::chrono::steady_clock;
@@ -217,7 +227,7 @@ class ServiceRunner::Attempt {
       if (end.exit != 0) continue;
       Audit audit = audit_of(acknowledged, read_file(output).value_or(""));
       if (!seen_.audit || audit.lost_ns.size() < seen_.audit->lost_ns.size())
-        deadline = Clock::now() + patience_;
+        deadline = std::max(Clock::now(), began + longest_backoff()) + patience_;
       seen_.audit = std::move(audit);
       if (seen_.audit->lost_ns.empty()) return;
     }
