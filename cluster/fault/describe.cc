@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <set>
 #include <string_view>
 
 #include "cluster/fault/alias.h"
@@ -31,21 +33,34 @@ std::string_view place_word(const Kind& kind) {
   return "";
 }
 
-std::string world(const Support& support) {
-  return support.is_performed ? "yes" : "no: " + std::string(support.reason);
-}
-
 std::string parameter_text(const Parameter& parameter) {
-  std::string text = "  - `" + std::string(parameter.name) + "`: " + std::string(parameter.help) +
+  std::string text = "- `" + std::string(parameter.name) + "`: " + std::string(parameter.help) +
                      ". Values: " + range_text(parameter) + ".";
   if (parameter.fallback) text += " Default: " + value_text(parameter, *parameter.fallback) + ".";
   return text + "\n";
 }
 
-std::string kind_text(const Kind& kind) {
+// Returns the lines of the parameters that so many kinds share that the page describes them once.
+std::set<std::string> common_parameters() {
+  constexpr int kFewestKinds = 6;
+  std::map<std::string, int> uses;
+  std::set<std::string> common;
+  for (const Kind& kind : kinds()) {
+    for (const Parameter& parameter : kind.parameters) {
+      const std::string line = parameter_text(parameter);
+      if (++uses[line] == kFewestKinds) common.insert(line);
+    }
+  }
+  return common;
+}
+
+std::string kind_text(const Kind& kind, const std::set<std::string>& common) {
   std::string text = "- `" + usage(kind) + "`: " + std::string(kind.help) +
                      " When healed: " + std::string(kind.undo) + "\n";
-  for (const Parameter& parameter : kind.parameters) text += parameter_text(parameter);
+  for (const Parameter& parameter : kind.parameters) {
+    const std::string line = parameter_text(parameter);
+    if (!common.contains(line)) text += "  " + line;
+  }
   return text;
 }
 
@@ -275,17 +290,20 @@ std::string markdown() {
   std::string text = std::string(kHead) + packets_table() + std::string(kPacketsText);
   text +=
       "## Kinds of faults\n\n"
-      "The simulation performs every kind except `crash-at-sync`, which needs a guest program.\n\n"
-      "| fault | on real processes |\n"
-      "|---|---|\n";
+      "The simulation performs every kind except `crash-at-sync`, which needs a guest program.\n"
+      "Real processes perform every kind except these:\n\n";
   for (const Kind& kind : kinds()) {
-    text += "| `" + std::string(kind.name) + "` | " + world(kind.in_processes) + " |\n";
+    if (kind.in_processes.is_performed) continue;
+    text += "- `" + std::string(kind.name) + "`: " + std::string(kind.in_processes.reason) + ".\n";
   }
+  text += "\nMany kinds share these parameters. A kind describes one of them only if it differs.\n\n";
+  const std::set<std::string> common = common_parameters();
+  for (const std::string& line : common) text += line;
   std::string_view group;
   for (const Kind& kind : kinds()) {
     if (kind.group != group) text += "\n### " + std::string(kind.group) + "\n\n";
     group = kind.group;
-    text += kind_text(kind);
+    text += kind_text(kind, common);
   }
   text += aliases_text() + std::string(kTermsText) + std::to_string(kNamedRounds) +
           "\n- `prepared`, `converged`, `blackout.begin`, `blackout.released`, `blackout.held`,\n"

@@ -2,6 +2,7 @@
 
 #include <cstdio>
 #include <initializer_list>
+#include <map>
 #include <vector>
 
 #include "cluster/base/error.h"
@@ -260,12 +261,29 @@ std::string effect_of(const PropertySpec& spec) {
   return spec.effect == Effect::kInForce ? "effective" : "ignored";
 }
 
+// Returns the source that most properties of the kind follow, or nothing if only a few share one.
+std::string_view usual_source(ObjectKind kind) {
+  std::map<std::string_view, int> uses;
+  std::string_view usual;
+  int most = 5;
+  for (const PropertySpec& spec : properties_of(kind)) {
+    if (++uses[spec.source] > most) {
+      usual = spec.source;
+      ++most;
+    }
+  }
+  return usual;
+}
+
 std::string properties_page() {
   std::string text(kPropertiesHead);
   for (const ObjectKind kind : kObjectKinds) {
     const std::string object(name(kind));
+    const std::string_view usual = usual_source(kind);
+    text += "\n## " + (kind == ObjectKind::kCluster ? object : object + "/NAME") + "\n\n";
+    if (!usual.empty())
+      text += "Where a row names no source, it is " + std::string(usual) + ".\n\n";
     text +=
-        "\n## " + (kind == ObjectKind::kCluster ? object : object + "/NAME") + "\n\n" +
         page_head({"property", "type", "unit", "range", "default", "effect", "meaning", "source"});
     for (const PropertySpec& spec : properties_of(kind)) {
       std::string meaning(spec.description);
@@ -275,7 +293,8 @@ std::string properties_page() {
         meaning += ".";
       }
       text += page_row({in_code(spec.name), name(spec.format), spec.unit, range_of(spec),
-                        to_text(default_value(spec)), effect_of(spec), meaning, spec.source});
+                        to_text(default_value(spec)), effect_of(spec), meaning,
+                        spec.source == usual ? "" : spec.source});
     }
   }
   return text + profiles_section();
