@@ -32,7 +32,7 @@ forbidden=(
   '\brandom_device\b'
   '\bstd::(random_)?shuffle\b'      # libraries draw differently from the same engine
   '\b\w+_distribution\b'
-  '\bboost/[^j]'                    # Boost.JSON is the only part of Boost that just computes
+  '\bboost/(?!json|describe/|mp11/|algorithm/hex|uuid/uuid_io)'  # these parts only compute
   '\brocksdb/'
 )
 
@@ -47,7 +47,7 @@ layers=(
   'node: node/ storage/ cluster/'
   'tools/check: tools/check/ tools/base/junit.h node/base/markup.h node/incident/page.h cluster/'
   'tools/check/invariants: tools/check/invariants/ cluster/'
-  'node/model: node/model/ node/base/markup.h cluster/'
+  'node/model: node/model/ node/base/markup.h node/base/percent_encoding.h cluster/'
   'tools/backend/simulation: tools/backend/simulation/ tools/backend/prepared_state.h node/api/answer_faults.h node/incident/ node/power/ tools/check/ tools/control/ storage/ cluster/'
   'tools/control: tools/control/ tools/base/errors.h node/power/ cluster/'
 )

@@ -1,487 +1,193 @@
-// Which fields each kind of fact has in a history: declared once, for writing and for reading.
+// The fields of each kind of fact in a history, declared once for writing and reading.
 //
-// A Form is asked field by field; the one that writes appends the field, the one that reads fills
-// it in. `X` is the kind, const when it is written.
+// Histories of earlier releases must stay readable. A key is the name of its member, so a member
+// that is renamed needs a kField with the former name.
 #pragma once
 
-#include <concepts>
+#include <array>
+#include <string>
 #include <string_view>
 #include <type_traits>
 
+#include <boost/describe/class.hpp>
+#include <boost/describe/members.hpp>
+#include <boost/mp11/algorithm.hpp>
+
 #include "tools/check/fact.h"
+
+namespace failsim {
+
+BOOST_DESCRIBE_STRUCT(Epoch, (), (recovery, counter))
+
+namespace handover {
+BOOST_DESCRIBE_STRUCT(Process, (), (node, incarnation))
+BOOST_DESCRIBE_STRUCT(Action, (), (step, job, phase, process, epoch, decided_on))
+}  // namespace handover
+
+namespace invariants {
+BOOST_DESCRIBE_STRUCT(Holdings, (), (node, memory_bytes, guests, transfers))
+BOOST_DESCRIBE_STRUCT(Holdings::Guest, (), (vm, boot_id, held_by_transfer))
+BOOST_DESCRIBE_STRUCT(Holdings::Transfer, (), (vm, job))
+BOOST_DESCRIBE_STRUCT(Statement, (), (has_quorum, leader, nodes, vms))
+BOOST_DESCRIBE_STRUCT(Statement::Node, (), (id, state))
+BOOST_DESCRIBE_STRUCT(Statement::Vm, (), (name, state, owner, stands_still))
+}  // namespace invariants
+
+}  // namespace failsim
 
 namespace failsim::history {
 
-template <typename X, typename Kind>
-concept Is = std::same_as<std::remove_const_t<X>, Kind>;
+// Declares the name of a kind, and the members that a history has of it.
+#define FACT(Kind, name, members)                     \
+  constexpr std::string_view kind_name(const Kind&) { \
+    return name;                                      \
+  }                                                   \
+  BOOST_DESCRIBE_STRUCT(Kind, (), members)
 
-template <typename X>
-concept OnlyANode = Is<X, ProcessStarted> || Is<X, ProcessStopped> || Is<X, ProcessContinued> ||
-    Is<X, RowsReplaced>;
+FACT(ClusterFormed, "cluster", (nodes, memory, names))
+FACT(DetectionTime, "detection-time", (node, length, lease))
+FACT(ProcessStarted, "process-started", (node))
+FACT(ServiceRestarted, "service-restarted", (process, boot))
+FACT(ProcessEnded, "process-ended", (node, incarnation, computer_is_on))
+FACT(ProcessStopped, "process-stopped", (node))
+FACT(ProcessContinued, "process-continued", (node))
+FACT(Complaint, "complaint", (node, text))
+FACT(Unheard, "unheard", (node, of, since))
+FACT(CalledSilent, "called-silent", (leader, node))
+FACT(CalledCutOff, "called-cut-off", (leader, node, from))
+FACT(HandsOver, "hands-over", (leader))
+FACT(Votes, "votes", (leader, voters, is_change, is_early))
+FACT(DamagedFrame, "damaged-frame", (from, to, is_accepted))
+FACT(Leads, "leads", (node, term))
+FACT(Appended, "appended", (node, position))
+FACT(Committed, "committed", (node, position))
+FACT(Stored, "stored", (node, sequence, hard_state, last))
+FACT(Synced, "synced", (node, sequence))
+FACT(StateHash, "state-hash", (node, index, hash))
+FACT(RowsReplaced, "rows-replaced", (node))
+FACT(EventApplied, "event", (node, event))
+FACT(TaskRow, "task", (node, task))
+FACT(NodeRow, "node", (node, row))
+FACT(VmRow, "vm", (node, migration_state, vm, job))
+FACT(PinnedByLocalFile, "pinned-by-local-file", (vm))
+FACT(LeaseLasts, "lease", (process, until))
+FACT(GuestsStopped, "guests-stopped", (process, computer_is_on))
+FACT(Executes, "executes", (node, vm, until, incarnation, epoch))
+FACT(Stops, "stops", (node, vm, incarnation))
+FACT(GuestBegins, "guest-begins", (node, vm, counter))
+FACT(ImageOrdered, "image-ordered", (node, vm, incarnation, job))
+FACT(RoundEnded, "round",
+     (node, vm, job, attempt, round, max_rounds, bytes_sent, dirty_bytes, is_decided, decision))
+FACT(MemoryReceived, "memory-received", (node, job, attempt, bytes))
+FACT(ImageVerified, "image-verified", (node, vm, job, match))
+FACT(MemoryUsed, "memory", (node, used, memory))
+FACT(VolumeRecord, "volume", (vm, epoch, counter, node, writer, count))
+FACT(OwnershipBegan, "ownership", (vm, owner, epoch))
+FACT(HandoverStep, "step", (vm, action))
+FACT(TraceExpected, "trace-expected", (vm, runs))
+FACT(Sent, "sent", (id, from, to, type, term, index))
+FACT(Received, "received", (id))
+FACT(FaultInjected, "fault-injected", (id, text, nodes))
+FACT(FaultHealed, "fault-healed", (id))
+FACT(LinkChanged, "link", (from, to, open))
+FACT(FaultsEnded, "faults-ended", ())
+FACT(InitialProperty, "initial-property", (object, name, value))
+FACT(SlotsFormed, "slots-formed", (most))
+FACT(ClockRate, "clock-rate", (node, ppm))
+FACT(WriteBegan, "write-began", (name, value))
+FACT(WriteAcknowledged, "write-acknowledged", (name, value))
+FACT(WriteRefused, "write-refused", (name, value))
+FACT(ReadSaw, "read", (name, value))
+FACT(Answered, "answered", (request, answer))
+FACT(Told, "told", (statement))
+FACT(Held, "held", (holdings, vms, in_flight))
+FACT(CancelAccepted, "cancel-accepted", (job))
+FACT(DiskReplaced, "disk-replaced", (node))
+FACT(Expectation, "expectation", (rule, held, text))
+FACT(Violated, "violation", (rule, text))
 
-template <typename Form, OnlyANode X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
+#undef FACT
+
+// How a member is stored, where its name and its type do not say so.
+struct Field {
+  std::string_view key = {};     // Replaces the name of the member.
+  std::string_view prefix = {};  // For a struct: precedes the keys of its members.
+  bool is_hex = false;
+  bool is_optional = false;  // May be missing. It is not written if it is false, empty or null.
+  bool is_position = false;  // A pb::LogStart that is stored as three numbers.
+};
+
+template <auto kMember>
+inline constexpr Field kField = {};
+
+#define FIELD(member, ...) \
+  template <>              \
+  inline constexpr Field kField<(member)> = {__VA_ARGS__}
+
+FIELD(&Epoch::counter, .key = "epoch");
+FIELD(&handover::Process::incarnation, .is_hex = true);
+FIELD(&handover::Action::decided_on, .prefix = "decided_on_");
+FIELD(&invariants::Statement::has_quorum, .key = "quorum");
+FIELD(&ClusterFormed::memory, .key = "memory_bytes");
+FIELD(&ClusterFormed::names, .is_optional = true);
+FIELD(&DetectionTime::length, .key = "length_ns");
+FIELD(&DetectionTime::lease, .key = "lease_ns", .is_optional = true);
+FIELD(&ServiceRestarted::boot, .is_hex = true);
+FIELD(&ProcessEnded::incarnation, .is_hex = true);
+FIELD(&ProcessEnded::computer_is_on, .is_optional = true);
+FIELD(&Unheard::since, .key = "since_ns");
+FIELD(&Appended::position, .is_position = true);
+FIELD(&Committed::position, .is_position = true);
+FIELD(&StateHash::hash, .is_hex = true);
+FIELD(&VmRow::job, .is_optional = true);
+FIELD(&LeaseLasts::until, .key = "until_ns");
+FIELD(&GuestsStopped::computer_is_on, .is_optional = true);
+FIELD(&Executes::until, .key = "until_ns");
+FIELD(&Executes::incarnation, .is_hex = true);
+FIELD(&Stops::incarnation, .is_hex = true);
+FIELD(&ImageOrdered::incarnation, .is_hex = true);
+FIELD(&MemoryUsed::used, .key = "used_bytes");
+FIELD(&MemoryUsed::memory, .key = "memory_bytes");
+FIELD(&VolumeRecord::writer, .is_hex = true);
+FIELD(&VolumeRecord::count, .is_optional = true);
+
+#undef FIELD
+
+// The words for the values of an enumeration, in the order of their numbers.
+constexpr auto words_of(PrecopyDecision) {
+  return std::array{"continue", "switch", "switch-forced", "fail", "post-copy"};
 }
-
-template <typename Form, typename Process>
-void describe_process(Form& form, Process& process) {
-  form.number("node", process.node);
-  form.identity("incarnation", process.incarnation);
+constexpr auto words_of(MigrationState) {
+  return std::array{"none", "setup", "data-transfer", "move", "canceled", "failure"};
 }
-
-template <typename Form, typename OneEpoch>
-void describe_epoch(Form& form, OneEpoch& epoch) {
-  form.number("recovery", epoch.recovery);
-  form.number("epoch", epoch.counter);
-}
-
-template <typename Form, Is<ServiceRestarted> X>
-void describe(Form& form, X& x) {
-  describe_process(form, x.process);
-  form.identity("boot", x.boot);
-}
-
-template <typename Form, Is<ProcessEnded> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.identity("incarnation", x.incarnation);
-  form.optional_flag("computer_is_on", x.computer_is_on);
-}
-
-template <typename Form, Is<LeaseLasts> X>
-void describe(Form& form, X& x) {
-  describe_process(form, x.process);
-  form.number("until_ns", x.until);
-}
-
-template <typename Form, Is<GuestsStopped> X>
-void describe(Form& form, X& x) {
-  describe_process(form, x.process);
-  form.optional_flag("computer_is_on", x.computer_is_on);
-}
-
-template <typename Form, Is<ClusterFormed> X>
-void describe(Form& form, X& x) {
-  form.numbers("nodes", x.nodes);
-  form.numbers("memory_bytes", x.memory);
-  form.optional_texts("names", x.names);
-}
-
-template <typename Form, Is<DetectionTime> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("length_ns", x.length);
-  form.added_number("lease_ns", x.lease, x.length);
-}
-
-template <typename Form, Is<Leads> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("term", x.term);
-}
-
-template <typename X>
-concept Position = Is<X, Appended> || Is<X, Committed>;
-template <typename Form, Position X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.position(x.position);
-}
-
-template <typename Form, Is<Stored> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("sequence", x.sequence);
-  form.row("hard_state", x.hard_state);
-  form.row("last", x.last);
-}
-
-template <typename Form, Is<Synced> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("sequence", x.sequence);
-}
-
-template <typename Form, Is<StateHash> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("index", x.index);
-  form.identity("hash", x.hash);
-}
-
-template <typename Form, Is<EventApplied> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.event(x.event);
-}
-
-template <typename Form, Is<TaskRow> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.row("task", x.task);
-}
-
-template <typename Form, Is<VmRow> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("migration_state", x.migration_state);
-  form.row("vm", x.vm);
-  form.optional_row("job", x.job);
-}
-
-template <typename Form, Is<Executes> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.number("until_ns", x.until);
-  form.identity("incarnation", x.incarnation);
-  describe_epoch(form, x.epoch);
-}
-
-template <typename Form, Is<Stops> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.identity("incarnation", x.incarnation);
-}
-
-template <typename Form, Is<GuestBegins> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.number("counter", x.counter);
-}
-
-template <typename Form, Is<ImageOrdered> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.identity("incarnation", x.incarnation);
-  form.number("job", x.job);
-}
-
-template <typename Form, Is<CancelAccepted> X>
-void describe(Form& form, X& x) {
-  form.number("job", x.job);
-}
-
-template <typename Form, Is<DiskReplaced> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-}
-
-template <typename Form, Is<RoundEnded> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.number("job", x.job);
-  form.number("attempt", x.attempt);
-  form.number("round", x.round);
-  form.number("max_rounds", x.max_rounds);
-  form.number("bytes_sent", x.bytes_sent);
-  form.number("dirty_bytes", x.dirty_bytes);
-  form.flag("is_decided", x.is_decided);
-  form.choice("decision", x.decision, {"continue", "switch", "switch-forced", "fail", "post-copy"});
-}
-
-template <typename Form, Is<MemoryReceived> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("job", x.job);
-  form.number("attempt", x.attempt);
-  form.number("bytes", x.bytes);
-}
-
-template <typename Form, Is<ImageVerified> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("vm", x.vm);
-  form.number("job", x.job);
-  form.flag("match", x.match);
-}
-
-template <typename Form, Is<MemoryUsed> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("used_bytes", x.used);
-  form.number("memory_bytes", x.memory);
-}
-
-template <typename Form, Is<VolumeRecord> X>
-void describe(Form& form, X& x) {
-  form.text("vm", x.vm);
-  describe_epoch(form, x.epoch);
-  form.number("counter", x.counter);
-  form.number("node", x.node);
-  form.identity("writer", x.writer);
-  form.added_number("count", x.count, std::uint64_t{1});
-}
-
-template <typename Form, Is<OwnershipBegan> X>
-void describe(Form& form, X& x) {
-  form.text("vm", x.vm);
-  describe_process(form, x.owner);
-  describe_epoch(form, x.epoch);
-}
-
-template <typename Form, Is<HandoverStep> X>
-void describe(Form& form, X& x) {
-  form.text("vm", x.vm);
-  form.choice("step", x.action.step,
-              {
+constexpr auto words_of(handover::Step) {
+  return std::array{
 #define HANDOVER_COMMAND(name, guard, required, effect) #name,
 #define HANDOVER_FACT(name, concerns, required, effect) #name,
 #include "cluster/migration/handover_steps.inc"
 #undef HANDOVER_COMMAND
 #undef HANDOVER_FACT
-              });
-  form.number("job", x.action.job);
-  form.choice("phase", x.action.phase,
-              {"none", "setup", "data-transfer", "move", "canceled", "failure"});
-  describe_process(form, x.action.process);
-  describe_epoch(form, x.action.epoch);
-  form.number("decided_on_recovery", x.action.decided_on.recovery);
-  form.number("decided_on_epoch", x.action.decided_on.counter);
+  };
 }
 
-template <typename Form, Is<TraceExpected> X>
-void describe(Form& form, X& x) {
-  form.text("vm", x.vm);
-  form.flag("runs", x.runs);
-}
-
-template <typename Form, Is<Sent> X>
-void describe(Form& form, X& x) {
-  form.number("id", x.id);
-  form.number("from", x.from);
-  form.number("to", x.to);
-  form.text("type", x.type);
-  form.number("term", x.term);
-  form.number("index", x.index);
-}
-
-template <typename X>
-concept OnlyAnId = Is<X, Received> || Is<X, FaultHealed>;
-template <typename Form, OnlyAnId X>
-void describe(Form& form, X& x) {
-  form.number("id", x.id);
-}
-
-template <typename Form, Is<FaultInjected> X>
-void describe(Form& form, X& x) {
-  form.number("id", x.id);
-  form.text("text", x.text);
-  form.numbers("nodes", x.nodes);
-}
-
-template <typename Form, Is<LinkChanged> X>
-void describe(Form& form, X& x) {
-  form.number("from", x.from);
-  form.number("to", x.to);
-  form.flag("open", x.open);
-}
-
-template <typename Form, Is<ClockRate> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("ppm", x.ppm);
-}
-
-template <typename X>
-concept OfARegister =
-    Is<X, WriteBegan> || Is<X, WriteAcknowledged> || Is<X, WriteRefused> || Is<X, ReadSaw>;
-template <typename Form, OfARegister X>
-void describe(Form& form, X& x) {
-  form.text("name", x.name);
-  form.text("value", x.value);
-}
-
-template <typename Form, Is<Answered> X>
-void describe(Form& form, X& x) {
-  form.text("request", x.request);
-  form.text("answer", x.answer);
-}
-
-template <typename Form, Is<Held> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.holdings.node);
-  form.number("memory_bytes", x.holdings.memory_bytes);
-  form.objects("guests", x.holdings.guests, [](auto& inner, auto& guest) {
-    inner.text("vm", guest.vm);
-    inner.number("boot_id", guest.boot_id);
-    inner.flag("held_by_transfer", guest.held_by_transfer);
-  });
-  form.objects("transfers", x.holdings.transfers, [](auto& inner, auto& transfer) {
-    inner.text("vm", transfer.vm);
-    inner.number("job", transfer.job);
-  });
-  form.objects("vms", x.vms, [](auto& inner, auto& vm) { inner.row("vm", vm); });
-  form.numbers("in_flight", x.in_flight);
-}
-
-template <typename Form, Is<Expectation> X>
-void describe(Form& form, X& x) {
-  form.text("rule", x.rule);
-  form.flag("held", x.held);
-  form.text("text", x.text);
-}
-
-template <typename Form, Is<Violated> X>
-void describe(Form& form, X& x) {
-  form.text("rule", x.rule);
-  form.text("text", x.text);
-}
-
-template <typename Form, Is<NodeRow> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.row("row", x.row);
-}
-
-template <typename Form, Is<Complaint> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.text("text", x.text);
-}
-
-template <typename Form, Is<Unheard> X>
-void describe(Form& form, X& x) {
-  form.number("node", x.node);
-  form.number("of", x.of);
-  form.number("since_ns", x.since);
-}
-
-template <typename Form, Is<CalledSilent> X>
-void describe(Form& form, X& x) {
-  form.number("leader", x.leader);
-  form.number("node", x.node);
-}
-
-template <typename Form, Is<CalledCutOff> X>
-void describe(Form& form, X& x) {
-  form.number("leader", x.leader);
-  form.number("node", x.node);
-  form.number("from", x.from);
-}
-
-template <typename Form, Is<PinnedByLocalFile> X>
-void describe(Form& form, X& x) {
-  form.text("vm", x.vm);
-}
-
-template <typename Form, Is<HandsOver> X>
-void describe(Form& form, X& x) {
-  form.number("leader", x.leader);
-}
-
-template <typename Form, Is<Votes> X>
-void describe(Form& form, X& x) {
-  form.number("leader", x.leader);
-  form.numbers("voters", x.voters);
-  form.flag("is_change", x.is_change);
-  form.flag("is_early", x.is_early);
-}
-
-template <typename Form, Is<DamagedFrame> X>
-void describe(Form& form, X& x) {
-  form.number("from", x.from);
-  form.number("to", x.to);
-  form.flag("is_accepted", x.is_accepted);
-}
-
-template <typename Form, Is<FaultsEnded> X>
-void describe(Form&, X&) {}
-
-template <typename Form, Is<InitialProperty> X>
-void describe(Form& form, X& x) {
-  form.text("object", x.object);
-  form.text("name", x.name);
-  form.text("value", x.value);
-}
-
-template <typename Form, Is<SlotsFormed> X>
-void describe(Form& form, X& x) {
-  form.number("most", x.most);
-}
-
-template <typename Form, Is<Told> X>
-void describe(Form& form, X& x) {
-  form.flag("quorum", x.statement.has_quorum);
-  form.number("leader", x.statement.leader);
-  form.objects("nodes", x.statement.nodes, [](auto& inner, auto& node) {
-    inner.number("id", node.id);
-    inner.number("state", node.state);
-  });
-  form.objects("vms", x.statement.vms, [](auto& inner, auto& vm) {
-    inner.text("name", vm.name);
-    inner.number("state", vm.state);
-    inner.number("owner", vm.owner);
-    inner.flag("stands_still", vm.stands_still);
+// Calls `form.field(key, value, how)` for each field of `object`, which is const when it is written.
+// The members of a nested struct are fields of the outer one.
+template <typename Form, typename Object>
+void for_each_field(Form& form, Object& object, std::string_view prefix = {}) {
+  namespace describe = boost::describe;
+  using Members = describe::describe_members<std::remove_const_t<Object>, describe::mod_public>;
+  boost::mp11::mp_for_each<Members>([&]<typename Member>(Member) {
+    constexpr const Field& kHow = kField<Member::pointer>;
+    auto& value = object.*Member::pointer;
+    if constexpr (describe::has_describe_members<std::remove_cvref_t<decltype(value)>>::value) {
+      for_each_field(form, value, kHow.prefix);
+    } else if constexpr (kHow.is_position) {
+      form.position(value);
+    } else {
+      form.field(std::string(prefix).append(kHow.key.empty() ? Member::name : kHow.key), value,
+                 kHow);
+    }
   });
 }
-
-// The names of the kinds, in the order of the variant.
-inline constexpr std::string_view kKindNames[] = {"cluster",
-                                                  "detection-time",
-                                                  "process-started",
-                                                  "process-ended",
-                                                  "process-stopped",
-                                                  "process-continued",
-                                                  "leads",
-                                                  "appended",
-                                                  "committed",
-                                                  "stored",
-                                                  "synced",
-                                                  "state-hash",
-                                                  "rows-replaced",
-                                                  "event",
-                                                  "task",
-                                                  "vm",
-                                                  "lease",
-                                                  "guests-stopped",
-                                                  "executes",
-                                                  "stops",
-                                                  "guest-begins",
-                                                  "image-ordered",
-                                                  "round",
-                                                  "image-verified",
-                                                  "memory",
-                                                  "volume",
-                                                  "ownership",
-                                                  "step",
-                                                  "trace-expected",
-                                                  "sent",
-                                                  "received",
-                                                  "fault-injected",
-                                                  "fault-healed",
-                                                  "link",
-                                                  "clock-rate",
-                                                  "write-began",
-                                                  "write-acknowledged",
-                                                  "write-refused",
-                                                  "read",
-                                                  "answered",
-                                                  "cancel-accepted",
-                                                  "disk-replaced",
-                                                  "held",
-                                                  "expectation",
-                                                  "violation",
-                                                  "node",
-                                                  "complaint",
-                                                  "unheard",
-                                                  "called-silent",
-                                                  "damaged-frame",
-                                                  "faults-ended",
-                                                  "slots-formed",
-                                                  "told",
-                                                  "votes",
-                                                  "called-cut-off",
-                                                  "hands-over",
-                                                  "initial-property",
-                                                  "service-restarted",
-                                                  "pinned-by-local-file",
-                                                  "memory-received"};
-static_assert(std::size(kKindNames) == std::variant_size_v<Fact>);
 
 }  // namespace failsim::history

@@ -64,9 +64,6 @@ struct HistoryEnd {
 // no history at all.
 Result<HistoryEnd> read_history(std::istream& in, Sink& sink);
 
-// "executes": the kind of a fact, as it is written.
-std::string_view kind_of(const Fact& fact);
-
 // Text as a JSON string, with its quotes.
 void append_quoted(std::string& out, std::string_view text);
 

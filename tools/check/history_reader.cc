@@ -1,6 +1,6 @@
 #include <algorithm>
 #include <charconv>
-#include <initializer_list>
+#include <concepts>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -18,15 +18,6 @@ namespace {
 
 namespace json = boost::json;
 
-// False if it is no whole number or out of range.
-template <typename Number>
-bool read_number(const json::value& value, Number& number) {
-  if (!value.is_int64() && !value.is_uint64()) return false;
-  boost::system::error_code failed;
-  number = value.to_number<Number>(failed);
-  return !failed;
-}
-
 // The first field that is missing or wrong is remembered; the fact is of no use then.
 class Reading {
  public:
@@ -35,130 +26,102 @@ class Reading {
 
   const std::string& wrong() const { return wrong_; }
 
-  template <typename Number>
-  void number(std::string_view name, Number& value) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    if (!read_number(*found, value)) note_wrong(name);
-  }
-  // One that older histories do not have.
-  template <typename Number>
-  void added_number(std::string_view name, Number& value, Number before) {
-    value = before;
-    if (object_.contains(name)) number(name, value);
-  }
-  void identity(std::string_view name, std::uint64_t& value) {
-    std::string digits;
-    text(name, digits);
-    const char* end = digits.data() + digits.size();
-    const auto read = std::from_chars(digits.data(), end, value, 16);
-    if (read.ec != std::errc() || read.ptr != end) note_wrong(name);
-  }
-  void flag(std::string_view name, bool& value) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    if (!found->is_bool()) return note_wrong(name);
-    value = found->get_bool();
-  }
-  void text(std::string_view name, std::string& value) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    if (!found->is_string()) return note_wrong(name);
-    value = std::string(std::string_view(found->get_string()));
-  }
-  template <typename Choice>
-  void choice(std::string_view name, Choice& value, std::initializer_list<std::string_view> names) {
-    std::string chosen;
-    text(name, chosen);
-    for (std::size_t i = 0; i < names.size(); ++i) {
-      if (names.begin()[i] == chosen) {
-        value = static_cast<Choice>(i);
-        return;
-      }
+  template <typename Value>
+  void field(std::string_view key, Value& value, const Field& how = {}) {
+    const json::value* found = object_.if_contains(key);
+    if (found == nullptr) return require(how.is_optional, key);
+    if constexpr (std::same_as<Value, std::uint64_t>) {
+      if (how.is_hex) return require(read_hex(*found, value), key);
     }
-    note_wrong(name);
+    require(read(*found, value), key);
   }
-  template <typename Number>
-  void numbers(std::string_view name, std::vector<Number>& values) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    if (!found->is_array()) return note_wrong(name);
-    for (const json::value& element : found->get_array()) {
-      if (!read_number(element, values.emplace_back())) return note_wrong(name);
-    }
-  }
-  void optional_flag(std::string_view name, bool& value) {
-    if (object_.contains(name)) flag(name, value);
-  }
-  void optional_texts(std::string_view name, std::vector<std::string>& values) {
-    const json::value* found = object_.if_contains(name);
-    if (found == nullptr) return;
-    if (!found->is_array()) return note_wrong(name);
-    for (const json::value& element : found->get_array()) {
-      if (!element.is_string()) return note_wrong(name);
-      values.emplace_back(element.get_string());
-    }
-  }
-  template <typename Object, typename Describe>
-  void objects(std::string_view name, std::vector<Object>& values, const Describe& describe_one) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    if (!found->is_array()) return note_wrong(name);
-    for (const json::value& element : found->get_array()) {
-      if (!element.is_object()) return note_wrong(name);
-      Reading inner(element.get_object(), events_);
-      describe_one(inner, values.emplace_back());
-      if (!inner.wrong().empty()) return note_wrong(name);
-    }
-  }
-  void row(std::string_view name, google::protobuf::Message& value) {
-    const json::value* found = find(name);
-    if (found == nullptr) return;
-    const std::string row_text = json::serialize(*found);
-    if (!google::protobuf::util::JsonStringToMessage(row_text, &value).ok()) note_wrong(name);
-  }
-  template <typename Row>
-  void row(std::string_view name, RowPtr<Row>& value) {
-    auto read = std::make_shared<Row>();
-    row(name, *read);
-    value = std::move(read);
-  }
-  template <typename Row>
-  void optional_row(std::string_view name, RowPtr<Row>& value) {
-    if (object_.contains(name)) row(name, value);
-  }
-  void position(pb::LogStart& position) {
-    std::uint64_t index = 0;
-    std::uint64_t term = 0;
-    std::uint32_t checksum = 0;
-    number("index", index);
-    number("term", term);
-    number("checksum", checksum);
-    position.set_index(index);
-    position.set_term(term);
-    position.set_checksum(checksum);
-  }
-  void event(RowPtr<pb::EventRecord>& event) {
-    std::uint64_t event_number = 0;
-    number("number", event_number);
-    if (object_.contains("record")) {
-      row("record", event);
-      events_.emplace(event_number, event);
+  void field(std::string_view, RowPtr<pb::EventRecord>& event, const Field&) {
+    const auto number = required<std::uint64_t>("number");
+    if (const json::value* record = object_.if_contains("record")) {
+      require(read(*record, event), "record");
+      events_.emplace(number, event);
       return;
     }
-    const auto known = events_.find(event_number);
-    if (known == events_.end()) return note_wrong("record");
-    event = known->second;
+    require(events_.contains(number), "record");
+    if (wrong_.empty()) event = events_.at(number);
+  }
+  void position(pb::LogStart& position) {
+    position.set_index(required<std::uint64_t>("index"));
+    position.set_term(required<std::uint64_t>("term"));
+    position.set_checksum(required<std::uint32_t>("checksum"));
+  }
+  template <typename Value>
+  Value required(std::string_view key) {
+    Value value = {};
+    field(key, value);
+    return value;
   }
 
  private:
-  const json::value* find(std::string_view name) {
-    const json::value* found = object_.if_contains(name);
-    if (found == nullptr) note_wrong(name);
-    return found;
+  void require(bool is_valid, std::string_view key) {
+    if (!is_valid && wrong_.empty()) wrong_ = key;
   }
-  void note_wrong(std::string_view name) {
-    if (wrong_.empty()) wrong_ = name;
+
+  // Each of these returns false if the JSON has another type or is out of range.
+  static bool read_hex(const json::value& from, std::uint64_t& value) {
+    const json::string* digits = from.if_string();
+    if (digits == nullptr) return false;
+    const auto [end, error] = std::from_chars(digits->begin(), digits->end(), value, 16);
+    return error == std::errc() && end == digits->end();
+  }
+  static bool read(const json::value& from, bool& value) {
+    value = from == true;
+    return from.is_bool();
+  }
+  template <std::integral Number>
+  static bool read(const json::value& from, Number& value) {
+    if (from.is_double()) return false;
+    boost::system::error_code failed;
+    value = from.to_number<Number>(failed);
+    return !failed;
+  }
+  static bool read(const json::value& from, std::string& value) {
+    if (from.is_string()) value = std::string_view(from.get_string());
+    return from.is_string();
+  }
+  static bool read(const json::value& from, google::protobuf::Message& row) {
+    return google::protobuf::util::JsonStringToMessage(json::serialize(from), &row).ok();
+  }
+  template <typename Row>
+  static bool read(const json::value& from, RowPtr<Row>& value) {
+    const auto row = std::make_shared<Row>();
+    value = row;
+    return read(from, *row);
+  }
+  template <typename Enum>
+    requires std::is_enum_v<Enum>
+  static bool read(const json::value& from, Enum& value) {
+    std::string word;
+    const auto words = words_of(value);
+    const auto found = read(from, word) ? std::ranges::find(words, word) : words.end();
+    if (found != words.end()) value = static_cast<Enum>(found - words.begin());
+    return found != words.end();
+  }
+  template <typename Item>
+  bool read(const json::value& from, std::vector<Item>& items) {
+    return from.is_array() && std::ranges::all_of(from.get_array(), [&](const json::value& item) {
+             return this->read_item(item, items.emplace_back());
+           });
+  }
+  template <typename Item>
+  bool read_item(const json::value& from, Item& item) {
+    if constexpr (std::integral<Item> || std::same_as<Item, std::string>) {
+      return read(from, item);
+    } else {
+      if (!from.is_object()) return false;
+      Reading inner(from.get_object(), events_);
+      if constexpr (std::same_as<Item, RowPtr<pb::Vm>>) {
+        inner.field("vm", item);
+      } else {
+        for_each_field(inner, item);
+      }
+      return inner.wrong().empty();
+    }
   }
 
   const json::object& object_;
@@ -166,15 +129,12 @@ class Reading {
   std::string wrong_;
 };
 
-// The kind of this number with its fields filled in.
-template <std::size_t kind = 0>
-Fact read_fact(std::size_t wanted, Reading& reading) {
-  if constexpr (kind + 1 < std::variant_size_v<Fact>) {
-    if (kind != wanted) return read_fact<kind + 1>(wanted, reading);
-  }
-  std::variant_alternative_t<kind, Fact> fact;
-  describe(reading, fact);
-  return fact;
+// Returns a fact without content for each name of a kind.
+std::map<std::string_view, Fact> blank_facts() {
+  std::map<std::string_view, Fact> facts;
+  boost::mp11::mp_for_each<boost::mp11::mp_rename<Fact, boost::mp11::mp_list>>(
+      [&facts](const auto& blank) { facts.emplace(kind_name(blank), blank); });
+  return facts;
 }
 
 // ---- A file, line by line -----------------------------------------------------------------------
@@ -228,9 +188,9 @@ class Reader {
                    "Check it with the failsim that wrote it."};
     }
     Reading reading(object, events_);
-    reading.text("title", end_.run.title);
-    reading.text("replay", end_.run.replay);
-    reading.text("world", end_.run.world);
+    reading.field("title", end_.run.title);
+    reading.field("replay", end_.run.replay);
+    reading.field("world", end_.run.world);
     if (!reading.wrong().empty()) return wrong("has no '" + reading.wrong() + "'");
     has_header_ = true;
     return std::nullopt;
@@ -238,16 +198,18 @@ class Reader {
 
   std::optional<Error> take_fact(const json::object& object) {
     Reading reading(object, events_);
-    Time time = 0;
-    std::string kind;
-    reading.number("time_ns", time);
-    reading.text("kind", kind);
+    const auto time = reading.required<Time>("time_ns");
+    const auto kind = reading.required<std::string>("kind");
     if (!reading.wrong().empty()) return wrong("has no '" + reading.wrong() + "'");
     if (time < last_time_) return wrong("is earlier than the line before it");
     last_time_ = time;
-    const auto* name = std::find(std::begin(kKindNames), std::end(kKindNames), kind);
-    if (name == std::end(kKindNames)) return wrong("has the unknown kind '" + kind + "'");
-    const Fact fact = read_fact(static_cast<std::size_t>(name - std::begin(kKindNames)), reading);
+    const auto blank = blanks_.find(kind);
+    if (blank == blanks_.end()) return wrong("has the unknown kind '" + kind + "'");
+    Fact fact = blank->second;
+    std::visit([&reading](auto& one) { for_each_field(reading, one); }, fact);
+    // In a history that has no length of leases, they last as long as the detection time.
+    auto* detection = std::get_if<DetectionTime>(&fact);
+    if (detection != nullptr && !object.contains("lease_ns")) detection->lease = detection->length;
     if (!reading.wrong().empty()) {
       return wrong("is a '" + kind + "' without a valid '" + reading.wrong() + "'");
     }
@@ -264,6 +226,7 @@ class Reader {
 
   std::istream& in_;
   Sink& sink_;
+  const std::map<std::string_view, Fact> blanks_ = blank_facts();
   std::uint64_t line_number_ = 0;
   bool has_header_ = false;
   Time last_time_ = std::numeric_limits<Time>::min();

@@ -1,7 +1,6 @@
-#include <algorithm>
 #include <array>
 #include <charconv>
-#include <initializer_list>
+#include <concepts>
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
@@ -13,13 +12,6 @@
 namespace failsim::history {
 namespace {
 
-// Hashes and identities of 64 bits.
-std::string hexadecimal(std::uint64_t number) {
-  std::array<char, 16> digits;
-  const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), number, 16).ptr;
-  return std::string(digits.data(), end);
-}
-
 std::string row_json(const google::protobuf::Message& row) {
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
@@ -29,100 +21,76 @@ std::string row_json(const google::protobuf::Message& row) {
   return text;
 }
 
+// Appends fields to a JSON object that `out` has opened.
 class Writing {
  public:
   Writing(std::string& out, std::map<std::uint64_t, RowPtr<pb::EventRecord>>& events)
       : out_(out), events_(events) {}
 
-  template <typename Number>
-  void number(std::string_view name, const Number& value) {
-    key(name);
-    std::array<char, 24> digits;
-    out_.append(digits.data(),
-                std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr);
-  }
-  void identity(std::string_view name, std::uint64_t value) { text(name, hexadecimal(value)); }
-  template <typename Number>
-  void added_number(std::string_view name, const Number& value, const Number&) {
-    number(name, value);
-  }
-  void flag(std::string_view name, bool value) {
-    key(name);
-    out_ += value ? "true" : "false";
-  }
-  void text(std::string_view name, std::string_view value) {
-    key(name);
-    append_quoted(out_, value);
-  }
-  template <typename Choice>
-  void choice(std::string_view name, Choice value, std::initializer_list<std::string_view> names) {
-    text(name, names.begin()[static_cast<std::size_t>(value)]);
-  }
-  template <typename Numbers>
-  void numbers(std::string_view name, const Numbers& values) {
-    key(name);
-    const char* separator = "[";
-    for (const auto& value : values) {
-      out_ += separator + std::to_string(value);
-      separator = ",";
+  template <typename Value>
+  void field(std::string_view key, const Value& value, const Field& how = {}) {
+    if (how.is_optional && is_absent(value)) return;
+    out_ += out_.back() == '{' ? "\"" : ",\"";
+    out_.append(key).append("\":");
+    if constexpr (std::same_as<Value, std::uint64_t>) {
+      if (how.is_hex) return write(digits(value, 16));
     }
-    out_ += values.empty() ? "[]" : "]";
-  }
-  void optional_flag(std::string_view name, bool value) {
-    if (value) flag(name, value);
-  }
-  void optional_texts(std::string_view name, const std::vector<std::string>& values) {
-    if (values.empty()) return;
-    key(name);
-    for (const std::string& value : values) {
-      out_ += &value == &values.front() ? '[' : ',';
-      append_quoted(out_, value);
-    }
-    out_ += ']';
-  }
-  template <typename Objects, typename Describe>
-  void objects(std::string_view name, const Objects& values, const Describe& describe_one) {
-    key(name);
-    out_ += '[';
-    for (const auto& value : values) {
-      if (&value != &values.front()) out_ += ',';
-      std::string inner_text;
-      Writing inner(inner_text, events_);
-      describe_one(inner, value);
-      out_ += '{' + inner_text.substr(std::min<std::size_t>(1, inner_text.size())) + '}';
-    }
-    out_ += ']';
-  }
-  void row(std::string_view name, const google::protobuf::Message& value) {
-    key(name);
-    out_ += row_json(value);
-  }
-  template <typename Row>
-  void row(std::string_view name, const RowPtr<Row>& value) {
-    row(name, *value);
-  }
-  template <typename Row>
-  void optional_row(std::string_view name, const RowPtr<Row>& value) {
-    if (value != nullptr) row(name, *value);
-  }
-  void position(const pb::LogStart& position) {
-    number("index", position.index());
-    number("term", position.term());
-    number("checksum", position.checksum());
+    write(value);
   }
   // In full when it is seen first; a replica that applied the same afterwards names its number.
-  void event(const RowPtr<pb::EventRecord>& event) {
-    number("number", event->number());
+  void field(std::string_view, const RowPtr<pb::EventRecord>& event, const Field&) {
+    field("number", event->number());
     const auto [known, added] = events_.emplace(event->number(), event);
     if (!added && known->second->SerializeAsString() == event->SerializeAsString()) return;
-    row("record", *event);
+    field("record", *event);
+  }
+  void position(const pb::LogStart& position) {
+    field("index", position.index());
+    field("term", position.term());
+    field("checksum", position.checksum());
   }
 
  private:
-  void key(std::string_view name) {
-    out_ += ",\"";
-    out_ += name;
-    out_ += "\":";
+  template <typename Value>
+  static bool is_absent(const Value& value) {
+    if constexpr (requires { value.empty(); }) return value.empty();
+    if constexpr (std::same_as<Value, bool> || requires { value.get(); }) return !value;
+    return false;
+  }
+  static std::string digits(std::integral auto number, int base) {
+    std::array<char, 24> text;
+    return {text.data(), std::to_chars(text.data(), text.data() + text.size(), number, base).ptr};
+  }
+
+  void write(bool value) { out_ += value ? "true" : "false"; }
+  void write(std::integral auto value) { out_ += digits(value, 10); }
+  void write(const std::string& value) { append_quoted(out_, value); }
+  void write(const google::protobuf::Message& row) { out_ += row_json(row); }
+  template <typename Row>
+  void write(const RowPtr<Row>& row) {
+    write(*row);
+  }
+  template <typename Enum>
+    requires std::is_enum_v<Enum>
+  void write(Enum value) {
+    append_quoted(out_, words_of(value)[static_cast<std::size_t>(value)]);
+  }
+  template <typename Item>
+  void write(const std::vector<Item>& items) {
+    out_ += '[';
+    for (const Item& item : items) {
+      if (&item != &items.front()) out_ += ',';
+      if constexpr (boost::describe::has_describe_members<Item>::value) {
+        out_ += '{';
+        for_each_field(*this, item);
+        out_ += '}';
+      } else if constexpr (std::same_as<Item, RowPtr<pb::Vm>>) {
+        out_ += "{\"vm\":" + row_json(*item) + '}';
+      } else {
+        write(item);
+      }
+    }
+    out_ += ']';
   }
 
   std::string& out_;
@@ -135,17 +103,13 @@ void append_quoted(std::string& out, std::string_view text) {
   out += boost::json::serialize(boost::json::string_view(text));
 }
 
-std::string_view kind_of(const Fact& fact) {
-  return kKindNames[fact.index()];
-}
-
 HistoryWriter::HistoryWriter(std::ostream& out, const RunIdentity& run, Options options)
     : out_(out), options_(options) {
   std::string line = "{\"" + std::string(kHistoryKey) + "\":" + std::to_string(kHistoryVersion);
   Writing writing(line, events_);
-  writing.text("title", run.title);
-  writing.text("replay", run.replay);
-  writing.text("world", run.world);
+  writing.field("title", run.title);
+  writing.field("replay", run.replay);
+  writing.field("world", run.world);
   out_ << line << "}\n";
 }
 
@@ -160,10 +124,13 @@ void HistoryWriter::take(Time now, const Fact& fact) {
     if (received != nullptr && left_out_.contains(received->id)) return;
   }
   line_ = "{\"time_ns\":" + std::to_string(now) + ",\"kind\":\"";
-  line_ += kind_of(fact);
-  line_ += '"';
   Writing writing(line_, events_);
-  std::visit([&writing](const auto& one) { describe(writing, one); }, fact);
+  std::visit(
+      [&](const auto& one) {
+        line_.append(kind_name(one)).append("\"");
+        for_each_field(writing, one);
+      },
+      fact);
   line_ += "}\n";
   out_ << line_;
 }
