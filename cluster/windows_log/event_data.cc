@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <google/protobuf/util/time_util.h>
+
 #include "cluster/event/event_record.h"
 #include "cluster/property/resource_types.h"
 #include "cluster/state/core_groups.h"
@@ -27,27 +29,14 @@ Duration blackout_of(const EntryFacts& facts) {
   return static_cast<Duration>(event_field(facts.event, "downtime_us").number()) * 1000;
 }
 
-std::int64_t days_in_month(std::int64_t year, std::int64_t month) {
-  if (month == 2) return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) ? 29 : 28;
-  return month == 4 || month == 6 || month == 9 || month == 11 ? 30 : 31;
-}
-
 // Returns a UTC time such as "2024/02/29-23:59:59.007".
 std::string date_and_time(std::int64_t unix_ns) {
   const std::int64_t time = std::max<std::int64_t>(unix_ns, 0);
-  const std::int64_t seconds = time / kSecond;
-  std::int64_t year = 1970;
-  std::int64_t month = 1;
-  std::int64_t day = 1 + (seconds / 86'400);
-  while (day > days_in_month(year, month)) {
-    day -= days_in_month(year, month);
-    year += month / 12;
-    month = (month % 12) + 1;
-  }
-  const auto padded = [](std::int64_t number) { return std::to_string(100 + number).substr(1); };
-  return std::to_string(year) + "/" + padded(month) + "/" + padded(day) + "-" +
-         padded(seconds / 3600 % 24) + ":" + padded(seconds / 60 % 60) + ":" +
-         padded(seconds % 60) + decimal_seconds(time % kSecond, 3).substr(1);
+  using google::protobuf::util::TimeUtil;
+  std::string text = TimeUtil::ToString(TimeUtil::SecondsToTimestamp(time / kSecond));
+  std::ranges::replace(text, '-', '/');
+  std::ranges::replace(text, 'T', '-');
+  return text.substr(0, text.find('Z')) + decimal_seconds(time % kSecond, 3).substr(1);
 }
 
 }  // namespace

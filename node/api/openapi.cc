@@ -3,6 +3,7 @@
 #include <cctype>
 #include <string>
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/json/array.hpp>
 
 #include "cluster/vm/lifecycle.h"
@@ -116,12 +117,6 @@ json::array tag_list() {
   return tags;
 }
 
-std::string lower_method(std::string_view method) {
-  std::string text(method);
-  for (char& c : text) c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
-
 }  // namespace
 
 json::object openapi_document() {
@@ -130,7 +125,8 @@ json::object openapi_document() {
   for (const HttpRoute& route : http_routes()) {
     json::value& path = paths[route.path];
     if (path.is_null()) path = json::object();
-    path.get_object()[lower_method(route.method)] = operation_of(route, schemas);
+    path.get_object()[boost::to_lower_copy(std::string(route.method))] =
+        operation_of(route, schemas);
   }
   return {
       {"openapi", "3.1.0"},

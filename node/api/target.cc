@@ -1,19 +1,13 @@
 #include "node/api/target.h"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "cluster/property/utf16.h"
 
 namespace failsim::node {
 namespace {
-
-int hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
 
 std::optional<std::string> percent_decode(std::string_view text, bool plus_is_space) {
   std::string result;
@@ -23,10 +17,10 @@ std::optional<std::string> percent_decode(std::string_view text, bool plus_is_sp
       continue;
     }
     if (i + 2 >= text.size()) return std::nullopt;
-    const int high = hex_digit(text[i + 1]);
-    const int low = hex_digit(text[i + 2]);
-    if (high < 0 || low < 0) return std::nullopt;
-    result += static_cast<char>(high * 16 + low);
+    unsigned char byte = 0;
+    const char* const digits = text.data() + i + 1;
+    if (std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) return std::nullopt;
+    result += static_cast<char>(byte);
     i += 2;
   }
   // What is not UTF-8 must not reach a message or a row: its text fields could not be read back.

@@ -4,6 +4,9 @@
 #include <cstddef>
 #include <string>
 
+#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string/predicate.hpp>
+
 namespace failsim::node {
 namespace {
 
@@ -11,14 +14,6 @@ constexpr std::string_view kScheme = "bearer ";
 
 bool is_digit(char c) {
   return c >= '0' && c <= '9';
-}
-
-std::string lower(std::string_view text) {
-  std::string result(text);
-  for (char& c : result) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  }
-  return result;
 }
 
 // Without the port; the text itself when what follows the colon is no port.
@@ -57,8 +52,7 @@ bool is_loopback_v4(std::string_view text) {
 }  // namespace
 
 bool is_bearer_of(std::string_view token, std::string_view authorization) {
-  if (authorization.size() < kScheme.size()) return false;
-  if (lower(authorization.substr(0, kScheme.size())) != kScheme) return false;
+  if (!boost::istarts_with(authorization, kScheme)) return false;
   const std::string_view given = authorization.substr(kScheme.size());
   unsigned difference = given.size() == token.size() && !token.empty() ? 0 : 1;
   for (std::size_t i = 0; i < token.size(); ++i) {
@@ -69,12 +63,12 @@ bool is_bearer_of(std::string_view token, std::string_view authorization) {
 }
 
 bool is_loopback_host(std::string_view host) {
-  const std::string name = lower(without_port(host));
+  const std::string name = boost::to_lower_copy(std::string(without_port(host)));
   return name == "localhost" || name == "[::1]" || is_loopback_v4(name);
 }
 
 bool is_own_origin(std::string_view origin, std::string_view scheme, std::string_view host) {
-  return lower(origin) == std::string(scheme) + "://" + lower(host);
+  return boost::iequals(origin, std::string(scheme) + "://" + std::string(host));
 }
 
 }  // namespace failsim::node

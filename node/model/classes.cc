@@ -1,5 +1,8 @@
 #include "node/model/classes.h"
 
+#include <algorithm>
+
+#include <boost/uuid/uuid_io.hpp>
 #include <openssl/sha.h>
 
 namespace failsim::model {
@@ -26,19 +29,13 @@ std::string derived_guid(const ClusterState& state, std::string_view kind, const
   const std::string names = state.cluster().name() + "/" + std::string(kind) + "/" + key;
   unsigned char digest[SHA256_DIGEST_LENGTH];
   SHA256(reinterpret_cast<const unsigned char*>(names.data()), names.size(), digest);
-  // The first three groups of a GUID are little-endian. -1 stands for a hyphen.
-  constexpr int kByteOrder[] = {3,  2, 1, 0,  -1, 5,  4,  -1, 7,  6,
-                                -1, 8, 9, -1, 10, 11, 12, 13, 14, 15};
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string guid;
-  for (const int byte : kByteOrder) {
-    if (byte < 0) {
-      guid += '-';
-    } else {
-      guid += {kDigits[digest[byte] >> 4], kDigits[digest[byte] & 0xF]};
-    }
-  }
-  return guid;
+  boost::uuids::uuid guid = {};
+  std::copy_n(digest, guid.size(), guid.begin());
+  // The first three groups of a GUID are little-endian.
+  std::reverse(guid.begin(), guid.begin() + 4);
+  std::reverse(guid.begin() + 4, guid.begin() + 6);
+  std::reverse(guid.begin() + 6, guid.begin() + 8);
+  return boost::uuids::to_string(guid);
 }
 
 Value embed(const Class& type, Object object) {

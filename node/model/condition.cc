@@ -4,6 +4,8 @@
 #include <charconv>
 #include <compare>
 
+#include <google/protobuf/util/time_util.h>
+
 #include "cluster/base/time.h"
 #include "cluster/base/unicode.h"
 
@@ -32,16 +34,12 @@ std::optional<std::int64_t> seconds_in(std::string_view text) {
   }
   if (digits.size() != 8 && digits.size() != 14) return std::nullopt;
   digits.resize(14, '0');
-  const auto part = [&digits](std::size_t at, std::size_t length) {
-    return *integer_in<std::int64_t>(std::string_view(digits).substr(at, length));
-  };
-  // Years begin in March here, so that the leap day is the last day of a year.
-  const std::int64_t year = part(0, 4) - (part(4, 2) <= 2 ? 1 : 0);
-  const std::int64_t month = (part(4, 2) + 9) % 12;
-  constexpr std::int64_t kDaysBefore1970 = 719'469;
-  const std::int64_t days = year * 365 + year / 4 - year / 100 + year / 400 +
-                            (153 * month + 2) / 5 + part(6, 2) - kDaysBefore1970;
-  return ((days * 24 + part(8, 2)) * 60 + part(10, 2) - offset_minutes) * 60 + part(12, 2);
+  const auto part = [&digits](std::size_t at) { return digits.substr(at, 2); };
+  const std::string rfc3339 = digits.substr(0, 4) + "-" + part(4) + "-" + part(6) + "T" + part(8) +
+                              ":" + part(10) + ":" + part(12) + "Z";
+  google::protobuf::Timestamp time;
+  if (!google::protobuf::util::TimeUtil::FromString(rfc3339, &time)) return std::nullopt;
+  return time.seconds() - offset_minutes * 60;
 }
 
 bool is_same_path(const Value& reference, std::string_view text) {

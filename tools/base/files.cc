@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <cstdint>
 
+#include <boost/algorithm/hex.hpp>
 #include <fcntl.h>
 #include <sys/random.h>
 #include <sys/stat.h>
@@ -143,17 +144,11 @@ void make_directories(const fs::path& path) {
 }
 
 std::string random_hex(std::size_t bytes) {
-  static const char kDigits[] = "0123456789abcdef";
-  std::vector<std::uint8_t> drawn(bytes);
+  std::string drawn(bytes, '\0');
   if (::getrandom(drawn.data(), drawn.size(), 0) != static_cast<ssize_t>(drawn.size())) {
     fail_errno("The kernel gave no random bytes", "Try again.");
   }
-  std::string text;
-  for (const std::uint8_t byte : drawn) {
-    text += kDigits[byte >> 4];
-    text += kDigits[byte & 15];
-  }
-  return text;
+  return boost::algorithm::hex_lower(drawn);
 }
 
 std::string last_line(const fs::path& path) {

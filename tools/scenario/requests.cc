@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/precopy_policy.h"
@@ -58,13 +60,6 @@ bool is_interval(const std::string& text) {
   return text.size() == 25 || text.find_first_of(":*") != std::string::npos;
 }
 
-std::string lower_case(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return text;
-}
-
 Result<pb::Request> control(const Action& action, std::uint32_t nodes, const ClusterNames& names) {
   const std::string& code = action.words[1];
   const std::string named = control_input(code, action.option("--to"), action.option("--action"));
@@ -82,7 +77,7 @@ Result<pb::Request> request_state_change(const Action& action, const NewestJob& 
   const auto number = parse_count(typed, 0, std::numeric_limits<std::uint32_t>::max());
   std::uint32_t state = number ? static_cast<std::uint32_t>(number.value()) : 0;
   for (std::uint32_t named = 2; named <= 6 && !number; ++named) {
-    if (lower_case(std::string(requested_state_name(named))) == lower_case(typed)) state = named;
+    if (boost::iequals(requested_state_name(named), typed)) state = named;
   }
   if (state == 0 && !number) {
     return Error{Code::kInvalidParameter,

@@ -4,9 +4,9 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/backend/cluster_file/cluster_file.h"
+#include "tools/backend/cluster_file/yaml_text.h"
 #include "tools/scenario/fault_text.h"
 #include "tools/scenario/request_text.h"
 #include "tools/scenario/yaml.h"
@@ -31,29 +31,12 @@ std::string scalar(const std::string& text, std::string_view special = "") {
   const auto is_letter = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
   };
-  // What YAML would take for something else than a text.
-  const std::string lower = folded(text);
-  const bool is_word = lower == "null" || lower == "true" || lower == "false" || lower == "yes" ||
-                       lower == "no" || lower == "on" || lower == "off" || lower == "y" ||
-                       lower == "n";
   const bool is_plain =
-      !text.empty() && !is_word && is_letter(text.front()) && text.back() != ' ' &&
-      text.find(": ") == std::string::npos && text.back() != ':' &&
+      is_letter(text[0]) && text.find(": ") == std::string::npos && !text.ends_with(':') &&
       text.find(" #") == std::string::npos &&
       std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; }) &&
       text.find_first_of(special) == std::string::npos;
-  if (is_plain) return text;
-  std::string quoted = "\"";
-  for (const char c : text) {
-    constexpr char kDigits[] = "0123456789abcdef";
-    if (const auto byte = static_cast<unsigned char>(c); byte < ' ' || byte == 0x7f) {
-      quoted += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
-      continue;
-    }
-    if (c == '"' || c == '\\') quoted += '\\';
-    quoted += c;
-  }
-  return quoted + "\"";
+  return whatif::plain_or_quoted(text, is_plain);
 }
 
 // For a value between braces or brackets.

@@ -7,6 +7,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/unicode.h"
+#include "node/base/percent_encoding.h"
 #include "node/model/records/field_value.h"
 
 namespace failsim::records {
@@ -21,22 +22,7 @@ std::string_view take_part(std::string_view& rest, char separator) {
   return part;
 }
 
-// These two behave like EscapeDataString and UnescapeDataString of .NET.
-std::string escaped(std::string_view text) {
-  constexpr std::string_view kUnreserved = "abcdefghijklmnopqrstuvwxyz0123456789-._~";
-  constexpr std::string_view kHex = "0123456789ABCDEF";
-  std::string result;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (kUnreserved.find(ascii_lower(c)) != kUnreserved.npos) {
-      result += c;
-    } else {
-      result += {'%', kHex[byte >> 4], kHex[byte & 0xF]};
-    }
-  }
-  return result;
-}
-
+// Behaves like UnescapeDataString of .NET.
 std::string unescaped(std::string_view text) {
   std::string result;
   while (!text.empty()) {
@@ -90,10 +76,12 @@ std::optional<Change> parse_host_object(std::string_view rest) {
 void add_host_object(const RecordClass& type, const Record& record, Entries& entries) {
   std::string prefix(type.host_object_kind);
   std::string_view name = record.key;
-  if (prefix.ends_with('*')) prefix.replace(prefix.size() - 1, 1, escaped(take_part(name, '/')));
-  prefix += "/" + escaped(name) + "/";
+  if (prefix.ends_with('*'))
+    prefix.replace(prefix.size() - 1, 1, node::percent_encode(take_part(name, '/')));
+  prefix += "/" + node::percent_encode(name) + "/";
   const auto add = [&](std::string_view field, const json::value& value) {
-    entries.push_back(prefix + std::string(field) + "=" + escaped(json::serialize(value)));
+    entries.push_back(prefix + std::string(field) + "=" +
+                      node::percent_encode(json::serialize(value)));
   };
   if (record.fields.empty()) add(type.key.name, json::value(name));
   for (const auto& [field, value] : record.fields) {

@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/time.h"
+#include "node/model/condition.h"
+
 namespace failsim::model {
 namespace {
 
@@ -22,6 +25,20 @@ TEST(Wql, APathMayContainAnyText) {
   EXPECT_EQ(query.source.keys.at(0).second, name);
   EXPECT_EQ(query.result_class, "D");
   EXPECT_EQ(query.role, "");
+}
+
+TEST(Wql, ComparesTimes) {
+  const auto is_leap_day = [](const std::string& constant) {
+    const Query query = parse_query("select * from C where Start = '" + constant + "'").value();
+    return holds(query.condition, [](std::string_view) {
+      return std::optional(Field{"Start", {Kind::kTime}, std::uint64_t{1'709'164'800} * kSecond});
+    });
+  };
+  EXPECT_TRUE(is_leap_day("2024-02-29"));
+  EXPECT_TRUE(is_leap_day("2024-02-29 00:00:00"));
+  EXPECT_TRUE(is_leap_day("20240228230000.000000-060"));
+  EXPECT_FALSE(is_leap_day("2024-02-29 00:00:01"));
+  EXPECT_FALSE(is_leap_day("2024-01-60"));
 }
 
 TEST(Wql, SaysWhereItIsWrong) {

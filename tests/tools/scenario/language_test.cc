@@ -282,7 +282,7 @@ TEST(Language, IsWrittenAsItIsRead) {
 profile: 2016
 witness: disk
 vms:
-  it's: {Description: "a, b: \"c\"\x0ad", PreferredOwners: node-2;node-1, PossibleOwners: ""}
+  it's: {Description: "a, b: \"c\"\nd", PreferredOwners: node-2;node-1, PossibleOwners: ""}
 steps:
   - hold: count(vm(*).executing == true) >= 1
     during:

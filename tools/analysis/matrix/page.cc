@@ -6,6 +6,8 @@
 #include <set>
 #include <string_view>
 
+#include <boost/algorithm/string/join.hpp>
+
 namespace failsim::matrix {
 namespace {
 
@@ -104,12 +106,6 @@ std::string outcome_of(const Judged& one) {
   return text;
 }
 
-std::string joined(const std::set<std::string>& words, const std::string& between) {
-  std::string text;
-  for (const std::string& word : words) text += (text.empty() ? "" : between) + word;
-  return text;
-}
-
 struct Line {
   std::string name;
   std::set<std::string> disturbances;
@@ -168,7 +164,7 @@ std::string section(Placement placement, const std::vector<Judged>& all) {
   for (const Line& line : lines) {
     text += "| " + line.name + " |";
     for (const std::set<std::string>& outcomes : line.outcomes) {
-      text += outcomes.empty() ? " |" : " `" + joined(outcomes, "` or `") + "` |";
+      text += outcomes.empty() ? " |" : " `" + boost::join(outcomes, "` or `") + "` |";
     }
     text += " " + std::to_string(line.cases) + " |\n";
   }

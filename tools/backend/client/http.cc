@@ -8,6 +8,7 @@
 #include "cluster/base/unicode.h"
 #include "node/api/interception.h"
 #include "node/api/request_origin.h"
+#include "node/base/percent_encoding.h"
 #include "node/base/system_calls.h"
 
 namespace failsim::cli {
@@ -81,21 +82,7 @@ std::function<void()> begin_exchange(boost::asio::io_context& context, const Htt
 }
 
 std::string percent_encoded(const std::string& text) {
-  static const char kDigits[] = "0123456789ABCDEF";
-  std::string encoded;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '.' || c == '_' || c == '~';
-    if (plain) {
-      encoded += c;
-      continue;
-    }
-    const auto byte = static_cast<unsigned char>(c);
-    encoded += '%';
-    encoded += kDigits[byte >> 4];
-    encoded += kDigits[byte & 15];
-  }
-  return encoded;
+  return node::percent_encode(text);
 }
 
 }  // namespace failsim::cli

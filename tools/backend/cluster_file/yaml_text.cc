@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include <boost/algorithm/hex.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
@@ -24,21 +25,24 @@ std::string scalar(const std::string& text) {
   const auto is_plain = [&](char c) {
     return is_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.' || c == ' ';
   };
-  constexpr std::string_view kWords[] = {"null", "true", "false", "yes", "no",
-                                         "on",   "off",  "y",     "n"};
-  const bool stands = !text.empty() && is_letter(text.front()) && text.back() != ' ' &&
-                      std::all_of(text.begin(), text.end(), is_plain) &&
-                      std::count(std::begin(kWords), std::end(kWords), folded(text)) == 0;
-  if (stands) return text;
+  return plain_or_quoted(text, is_letter(text[0]) && std::ranges::all_of(text, is_plain));
+}
+
+// The emitter of yaml-cpp 0.7 does not fit: it leaves `no`, `1e3` and DEL as they are, and replaces
+// noncharacters such as U+FFFF. A JSON string is also a YAML string.
+std::string plain_or_quoted(const std::string& text, bool has_plain_syntax) {
+  constexpr std::string_view kWords[] = {"",   "null", "true", "false", "yes",
+                                         "no", "on",   "off",  "y",     "n"};
+  if (has_plain_syntax && !text.ends_with(' ') && std::ranges::count(kWords, folded(text)) == 0)
+    return text;
   // JSON leaves DEL and the C1 controls as they are, but YAML does not allow them.
   std::string quoted;
   for (const char c : boost::json::serialize(boost::json::value(text))) {
     const auto byte = static_cast<unsigned char>(c);
     const bool is_c1 = quoted.ends_with('\xC2') && byte >= 0x80 && byte <= 0x9F;
     if (is_c1) quoted.pop_back();
-    constexpr std::string_view kHex = "0123456789abcdef";
-    quoted += is_c1 || byte == 0x7F ? std::string("\\u00") + kHex[byte >> 4] + kHex[byte & 0xF]
-                                    : std::string(1, c);
+    const std::string same(1, c);
+    quoted += is_c1 || byte == 0x7F ? "\\u00" + boost::algorithm::hex_lower(same) : same;
   }
   return quoted;
 }

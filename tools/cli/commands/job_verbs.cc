@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <limits>
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/outcome_words.h"
@@ -16,18 +18,11 @@ std::uint64_t job_id(const Arguments& arguments) {
   return arguments.count("ID", 1, std::numeric_limits<std::uint64_t>::max());
 }
 
-std::string lower_case(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return text;
-}
-
 // A number as it is, however reserved: the job's answer to it is the documented one.
 std::uint64_t requested_state(const Arguments& arguments) {
   const std::string text = arguments.text("STATE");
   for (std::uint32_t number = 2; number <= 6; ++number) {
-    if (lower_case(std::string(requested_state_name(number))) == lower_case(text)) return number;
+    if (boost::iequals(requested_state_name(number), text)) return number;
   }
   if (parse_count(text, 0, std::numeric_limits<std::uint32_t>::max())) {
     return arguments.count("STATE", 0, std::numeric_limits<std::uint32_t>::max());
