@@ -1,16 +1,14 @@
-"""What `tools/bench winrm` measures: measure.py MINUTES. No test runs it."""
+"""What `tools/bench winrm` measures. No test runs it."""
 import json
 import os
 import pathlib
 import statistics
-import sys
 import tempfile
 import time
 
 from lab import Lab, run
 
 ROOT = pathlib.Path(__file__).parents[2]
-RELEASE = "990375aa"
 COMMANDS = ["Get-ClusterNode", "Get-ClusterGroup | Select-Object Name, State | ConvertTo-Json", "Get-VM"]
 EVERY_PROPERTY = "Get-VM web-1 | ConvertTo-Json"
 
@@ -23,13 +21,6 @@ def milliseconds(work, *arguments):
     began = time.monotonic()
     work(*arguments)
     return (time.monotonic() - began) * 1000
-
-
-def resident_mib(pid):
-    """Of a process and of all below it."""
-    process = pathlib.Path("/proc", str(pid))
-    below = [child for thread in process.glob("task/*/children") for child in thread.read_text().split()]
-    return int((process / "statm").read_text().split()[1]) / 256 + sum(map(resident_mib, below))
 
 
 def create_vms(lab):
@@ -48,27 +39,19 @@ def measure_fixture(lab):
     figure("3 nodes, 4 VMs", "reset, median of 9", statistics.median(resets), "ms", 100)
 
 
-def measure_commands(lab, minutes):
+def measure_commands(lab):
     create_vms(lab)
     for command in *COMMANDS, EVERY_PROPERTY:
         times = [milliseconds(lab.script, command) for _ in range(30)]
         figure(command, "median of 30", statistics.median(times), "ms", 150 if command in COMMANDS else None)
         figure(command, "slowest", max(times), "ms")
-    gateway = next(process.name for process in pathlib.Path("/proc").glob("[0-9]*")
-                   if process.joinpath("cmdline").exists()
-                   and f"winrm\0--dir\0{lab.directory}\0" in process.joinpath("cmdline").read_text())
-    for minute in range(minutes):
-        end = time.monotonic() + 60
-        while time.monotonic() < end:
-            lab.script(COMMANDS[1])
-        figure("gateway with PowerShell", f"memory after minute {minute + 1}", resident_mib(gateway), "MiB")
 
 
-def powershell(script, modules=ROOT / "tools/windows/powershell", environment=os.environ):
+def powershell(script, environment=os.environ):
     """Returns the output. It runs without the settings of .NET that the tests use."""
     usual = {name: value for name, value in environment.items() if not name.startswith("DOTNET_") or name == "DOTNET_ROOT"}
     return run(os.environ["PWSH"], "-NoProfile", "-NonInteractive", "-Command", script,
-               env=dict(usual, PSModulePath=str(modules)), check=True).stdout
+               env=dict(usual, PSModulePath=str(ROOT / "tools/windows/powershell")), check=True).stdout
 
 
 def measure_pipeline(home):
@@ -88,9 +71,7 @@ def measure_pipeline(home):
 
 
 def measure_start(home):
-    """Compares with a bare PowerShell and with the modules of the last release, in turns."""
-    run("git", "-C", ROOT, "archive", "--output", home / "released.tar", RELEASE, "tools/powershell", check=True)
-    run("tar", "-xf", "released.tar", cwd=home, check=True)
+    """Compares with a bare PowerShell, in turns."""
     importing = "Import-Module FailoverClusters, Hyper-V -ErrorAction Stop; 1"
     rounds = []
     for _ in range(7):
@@ -98,13 +79,11 @@ def measure_start(home):
         with Lab(home) as lab:
             lab.script("1")
             first = (time.monotonic() - began) * 1000
-        rounds.append((first, milliseconds(powershell, "1"), milliseconds(powershell, importing),
-                       milliseconds(powershell, importing, home / "tools/powershell")))
-    first, bare, imported, released = map(statistics.median, zip(*rounds))
+        rounds.append((first, milliseconds(powershell, "1"), milliseconds(powershell, importing)))
+    first, bare, imported = map(statistics.median, zip(*rounds))
     figure("PowerShell", "bare start, median of 7", bare, "ms")
     figure("PowerShell", "from up to the first answer", first / bare, "bare starts")
     figure("PowerShell", "importing both modules", imported / bare - 1, "bare starts")
-    figure("PowerShell", f"importing them against {RELEASE}", (imported - bare) / (released - bare), "times")
 
 
 with tempfile.TemporaryDirectory() as home:
@@ -113,4 +92,4 @@ with tempfile.TemporaryDirectory() as home:
 with tempfile.TemporaryDirectory() as home, Lab(pathlib.Path(home)) as lab:
     figure("PowerShell", "first command after up", milliseconds(lab.script, "1"), "ms")
     measure_fixture(lab)
-    measure_commands(lab, int(sys.argv[1]))
+    measure_commands(lab)

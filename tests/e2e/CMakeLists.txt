@@ -73,6 +73,8 @@ target_compile_definitions(e2e_test PRIVATE FAILSIM_PROGRAM="$<TARGET_FILE:fails
   KILL_AT_STEP_LIBRARY="$<TARGET_FILE:kill_at_step>"
   MISSING_SYNC_LIBRARY="$<TARGET_FILE:missing_sync>"
   OLD_STORES="${CMAKE_CURRENT_SOURCE_DIR}/stores")
+add_library(leftovers STATIC leftovers.cc)
+target_link_libraries(leftovers PUBLIC failsim_cli project_options)
 add_library(kill_at_step MODULE kill_at_step.cc)
 target_link_libraries(kill_at_step PRIVATE project_options ${CMAKE_DL_LIBS})
 add_dependencies(e2e_test failsim failsim-node kill_at_step missing_sync)

@@ -1,5 +1,5 @@
 // After a migration, however it ended, neither side holds what it did not hold before.
-#include "tools/dev/benchmark/leftovers.h"
+#include "tests/e2e/leftovers.h"
 
 #include "tests/e2e/running_cluster.h"
 
@@ -37,7 +37,7 @@ class Leftovers : public QuickDetectionTest {
     until([&] {
       left.clear();
       for (const char* node : kNodes) {
-        if (left.empty()) left = bench::left_behind(node, before_.at(node), footprint(node));
+        if (left.empty()) left = left_behind(node, before_.at(node), footprint(node));
       }
       return left.empty();
     });
@@ -45,11 +45,11 @@ class Leftovers : public QuickDetectionTest {
   }
 
  private:
-  bench::Footprint footprint(const std::string& node) {
-    return bench::footprint_of(cluster(), client(), node);
+  Footprint footprint(const std::string& node) {
+    return footprint_of(cluster(), client(), node);
   }
 
-  std::map<std::string, bench::Footprint> before_;
+  std::map<std::string, Footprint> before_;
 };
 
 TEST_F(Leftovers, OfACompletedMigrationThereAreNone) {

@@ -1,13 +1,8 @@
-"""measure_programs.py [MINUTES]: prints a line of JSON for each figure of `tools/bench programs`.
-
-With MINUTES, it only counts how often a program is stopped beside two busy loops.
-"""
+"""Prints a line of JSON for each figure of `tools/bench programs`."""
 import contextlib
 import os
 import socket
 import statistics
-import subprocess
-import sys
 import tempfile
 import threading
 import time
@@ -152,26 +147,10 @@ def ticks_of_failsim(cluster):
     return ticks
 
 
-def measure_busy_machine(cluster, minutes):
-    with cluster.guest("db", Service().command) as db:
-        loops = [subprocess.Popen(["sh", "-c", "while :; do :; done"]) for _ in range(2)]
-        try:
-            time.sleep(60 * minutes)
-        finally:
-            for loop in loops:
-                loop.kill()
-        outages = len(cluster.ask("/v1/objects/outage"))
-        report("beside two busy loops", "outages", outages, "outages")
-        report("beside two busy loops", "stops", db.status()["pauses"], "stops", outages)
-
-
 def main():
-    minutes = float(sys.argv[1]) if len(sys.argv) > 1 else 0
     with tempfile.TemporaryDirectory() as folder, Cluster(folder) as cluster:
-        cluster.start(*[] if minutes else SETTINGS)
+        cluster.start(*SETTINGS)
         cluster.failsim("vm", "create", "db", "--memory", "64MiB", "--dirty-rate", "8MiB/s", "--start")
-        if minutes:
-            return measure_busy_machine(cluster, minutes)
         cluster.failsim("property", "set", "group/db", "FailoverThreshold", 1000)
         with cluster.guest("db", Service().command) as db:
             client = Client(db.address)

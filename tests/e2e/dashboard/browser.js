@@ -14,7 +14,6 @@ class Browser {
     const driver = lab.start('chromedriver', '--port=0'), browser = new Browser();
     const [, port] = await until('ChromeDriver listens', () => driver.output.match(/successfully on port (\d+)\./));
     browser.base = `http://127.0.0.1:${port}/session`;
-    browser.driverPid = driver.child.pid;
     const {sessionId} = await browser.send('', {capabilities: {alwaysMatch: {
       'acceptInsecureCerts': true, 'goog:loggingPrefs': {browser: 'SEVERE'},
       'timeouts': {script: null},  // On a busy machine, an audit takes longer than WebDriver's default of 30 s.

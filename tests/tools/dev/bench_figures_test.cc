@@ -78,12 +78,12 @@ TEST(BenchPage, NamesTheFiguresThatAResultLacks) {
   for (const PageSection& section : kPageSections) {
     for (const PageFigure& figure : section.figures) {
       report.begin(figure.bench);
-      if (figure.bench != "incidents") report.add(figure.of, figure.metric, 1, "s");
+      if (figure.bench != "downtime") report.add(figure.of, figure.metric, 1, "s");
     }
   }
   const PageTables tables = page_tables(report.rows());
   EXPECT_TRUE(tables.markdown.starts_with("The figures come from one run on "));
-  EXPECT_EQ(tables.missing, std::vector<std::string>{"incidents: 10000 events: account_p50"});
+  EXPECT_EQ(tables.missing, std::vector<std::string>{"downtime: 512 MiB, uniform: downtime"});
 }
 
 TEST(BenchStatistics, TheSpreadIsAShareOfTheMedian) {

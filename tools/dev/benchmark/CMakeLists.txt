@@ -2,22 +2,17 @@
 add_library(bench_lib STATIC EXCLUDE_FROM_ALL
   migration_bench.cc
   mover.cc
-  process_pair.cc
-  zero_scan.cc)
+  process_pair.cc)
 target_link_libraries(bench_lib PUBLIC hypervisor project_options)
 
 # Figures: what is said about them, how they are written, and how two results differ.
 add_library(bench_figures STATIC compare.cc page.cc report.cc statistics.cc)
 target_link_libraries(bench_figures PUBLIC failsim_cli project_options)
 
-# What a node process holds; also looked at by the end-to-end tests.
-add_library(leftovers STATIC leftovers.cc)
-target_link_libraries(leftovers PUBLIC failsim_cli project_options)
-
 add_executable(failsim-mover EXCLUDE_FROM_ALL mover_main.cc)
 target_link_libraries(failsim-mover PRIVATE bench_lib)
 
-# The benchmarks, which run the executables beside them. Only tools/bench and tools/soak build them.
+# The benchmarks, which run the executables beside them. Only tools/bench builds them.
 add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   busy_world.cc
   catalog.cc
@@ -28,30 +23,23 @@ add_library(benchmarks STATIC EXCLUDE_FROM_ALL
   event_follower.cc
   failover.cc
   http_load.cc
-  idle.cc
   import.cc
-  incidents.cc
-  journals.cc
   migration.cc
   migration_series.cc
   own_network.cc
   pacemaker_peer.cc
   process_figures.cc
   qemu_peer.cc
-  reads.cc
   scripted.cc
-  search.cc
-  soak.cc
   startup.cc
   sweep.cc
   test_cluster.cc
   virtual.cc
   whatif.cc
   writes.cc)
-target_link_libraries(benchmarks PUBLIC bench_lib bench_figures leftovers matrix whatif_trial sim node_lib)
+target_link_libraries(benchmarks PUBLIC bench_lib bench_figures whatif_trial explore sim node_lib)
 set_property(SOURCE scripted.cc sweep.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
   FAILSIM_POWERSHELL_DIR="${PROJECT_BINARY_DIR}/tests/powershell/installed")
-set_property(SOURCE search.cc PROPERTY COMPILE_DEFINITIONS FAILSIM_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 # Each bench has a limit, a case and a number of runs of its own.
 set_target_properties(benchmarks PROPERTIES UNITY_BUILD OFF)
 

@@ -19,28 +19,19 @@ struct Options {
 void bench_migration(const Options& options, Report& report);
 void bench_downtime(const Options& options, Report& report);
 void bench_writes(const Options& options, Report& report);
-void bench_reads(const Options& options, Report& report);
 void bench_failover(const Options& options, Report& report);
-void bench_incidents(const Options& options, Report& report);
 void bench_whatif(const Options& options, Report& report);
 void bench_virtual(const Options& options, Report& report);
 void bench_large_virtual(const Options& options, Report& report);
 void bench_startup(const Options& options, Report& report);
 void bench_import(const Options& options, Report& report);
-void bench_idle(const Options& options, Report& report);
-void bench_dashboard(const Options& options, Report& report);
 void bench_large_dashboard(const Options& options, Report& report);
 void bench_winrm(const Options& options, Report& report);
 void bench_programs(const Options& options, Report& report);
 void bench_disk(const Options& options, Report& report);
 void bench_network(const Options& options, Report& report);
 void bench_services(const Options& options, Report& report);
-void bench_busy_programs(const Options& options, Report& report);
-void bench_control(const Options& options, Report& report);
 void bench_sweep(const Options& options, Report& report);
 void bench_script_sweep(const Options& options, Report& report);
-void bench_hang(const Options& options, Report& report);
-void bench_search(const Options& options, Report& report);
-void bench_soak(const Options& options, Report& report);
 
 }  // namespace failsim::bench

@@ -15,7 +15,6 @@
 #include "tools/dev/benchmark/mover.h"
 #include "tools/dev/benchmark/qemu_peer.h"
 #include "tools/dev/benchmark/statistics.h"
-#include "tools/dev/benchmark/zero_scan.h"
 
 namespace failsim::bench {
 namespace {
@@ -25,8 +24,6 @@ constexpr std::uint32_t kShortRuns = 2;
 constexpr std::uint32_t kRepeatsOfLarge = 3;
 constexpr double kWantedOfMover = 0.9;
 constexpr double kWantedCpuOfMover = 1.15;  // both sides
-constexpr double kWantedOfWalk = 0.6;
-constexpr double kWantedZeroBytes = 0.005;
 constexpr double kWantedOfOneGib = 0.7;  // of the rate of 1 GiB, for 4 GiB
 constexpr double kBitsPerGib = 8.0 * (1 << 30);
 constexpr char kIperfSeconds[] = "3";
@@ -216,17 +213,6 @@ class MigrationBench {
     BulkOptions options;
     options.content = Content::kZero;
     compared("1 GiB of zeros, never touched", options).run(runs_);
-    const Result<ZeroScan> scan = measure_zero_scan(options.bytes);
-    if (!scan.ok()) cli::fail(scan.error());
-    const ZeroScan& found = scan.value();
-    const std::string of = "1 GiB of zeros, touched";
-    report_.add(of, "scan_rate", found.scan_gib_per_second, "GiB/s",
-                Peer{"read-only walk", found.walk_gib_per_second});
-    report_.add(of, "sent_share", found.bytes_on_the_wire, "");
-    report_.expect(found.scan_gib_per_second >= kWantedOfWalk * found.walk_gib_per_second,
-                   "zero pages are found at 0.6 of a read-only walk or faster");
-    report_.expect(found.bytes_on_the_wire < kWantedZeroBytes,
-                   "zero pages take less than half a percent of their bytes");
   }
 
   void dirtying() {

@@ -39,9 +39,8 @@ class RandomClusterFile {
     return std::move(*reading.cluster);
   }
   // Runs `failsim whatif` on the file.
-  CommandResult ask(std::vector<std::string> words,
-                    const std::string& program = beside("failsim")) const {
-    words.insert(words.begin(), {program, "whatif", path_});
+  CommandResult ask(std::vector<std::string> words) const {
+    words.insert(words.begin(), {beside("failsim"), "whatif", path_});
     CommandResult result = run_command(words);
     if (result.exit != 0) throw std::runtime_error(result.errors);
     return result;

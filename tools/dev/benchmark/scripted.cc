@@ -1,5 +1,5 @@
-// The dashboard under load, commands over WinRM, and programs in VMs. Browser and clients are
-// driven by scripts beside their tests, which print a line of JSON for each figure.
+// The dashboard of a large cluster, commands over WinRM, and programs in VMs. Browser and clients
+// are driven by scripts beside their tests, which print a line of JSON for each figure.
 #include <sstream>
 
 #include "tools/base/json.h"
@@ -35,22 +35,14 @@ void report_figures(const std::vector<std::string>& command, Report& report) {
 
 }  // namespace
 
-void bench_dashboard(const Options& options, Report& report) {
-  const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
-  const std::string runner = FAILSIM_SOURCE_DIR "/tests/e2e/dashboard/run";
-  report_figures({runner, beside("failsim"), "measure.js", std::to_string(minutes)}, report);
-}
-
 void bench_large_dashboard(const Options&, Report& report) {
   const std::string runner = FAILSIM_SOURCE_DIR "/tests/e2e/dashboard/run";
-  report_figures({runner, beside("failsim"), "measure.js", "large"}, report);
+  report_figures({runner, beside("failsim"), "measure.js"}, report);
 }
 
-void bench_winrm(const Options& options, Report& report) {
+void bench_winrm(const Options&, Report& report) {
   const std::string runner = FAILSIM_SOURCE_DIR "/tests/clients/run";
-  report_figures({runner, beside("failsim"), FAILSIM_POWERSHELL_DIR, "--measure",
-                  std::to_string(options.count.value_or(0))},
-                 report);
+  report_figures({runner, beside("failsim"), FAILSIM_POWERSHELL_DIR, "--measure"}, report);
 }
 
 void bench_programs(const Options&, Report& report) {
@@ -68,13 +60,6 @@ void bench_network(const Options& options, Report& report) {
 
 void bench_services(const Options&, Report& report) {
   report_figures({kProgramsRunner, beside("failsim"), "--measure", "services"}, report);
-}
-
-void bench_busy_programs(const Options& options, Report& report) {
-  const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 10);
-  report_figures(
-      {kProgramsRunner, beside("failsim"), "--measure", "programs", std::to_string(minutes)},
-      report);
 }
 
 }  // namespace failsim::bench

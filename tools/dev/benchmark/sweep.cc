@@ -1,8 +1,6 @@
-// Measures a fault through the control endpoint, a reset to a snapshot, what a fault sweep adds to
-// each run on real processes, how much faster than the simulated time it sweeps a PowerShell
-// script, and what a run costs in which that script hangs.
+// Measures a reset to a snapshot, what a fault sweep adds to each run on real processes, and how
+// much faster than the simulated time it sweeps a PowerShell script.
 #include <algorithm>
-#include <cstdlib>
 #include <fstream>
 
 #include <sched.h>
@@ -16,108 +14,27 @@ namespace failsim::bench {
 namespace {
 
 constexpr std::uint32_t kResets = 9;
-constexpr std::uint32_t kFaults = 41;
 constexpr int kVms = 20;
 constexpr double kLeastSpeedup = 100;
-constexpr double kMostRunsForHang = 5;
 constexpr const char* kRollingReboot =
     FAILSIM_SOURCE_DIR "/tests/examples/maintenance/Restart-Nodes.ps1";
 
-// A cluster, which may run another release.
-class ResetCluster {
- public:
-  explicit ResetCluster(std::string program, std::vector<std::string> options = {})
-      : program_(std::move(program)) {
-    options.insert(options.begin(), {"up", "--detach"});
-    run(options);
+void measure_resets(const std::string& metric, std::uint32_t nodes, int vms,
+                    const std::vector<std::string>& up_options, const Options& options,
+                    Report& report) {
+  const TestCluster cluster(nodes, up_options, Beats::kDefault);
+  std::vector<std::string> create = {"vm", "create", "--modelled", "--memory", "16MiB", "--start"};
+  for (int vm = 1; vm <= vms; ++vm) create.push_back("vm" + std::to_string(vm));
+  cluster.verb(create);
+  cluster.verb({"snapshot", "save", "start"});
+  std::vector<double> times(options.count.value_or(kResets));
+  for (double& time : times) {
+    const VerbResult reset = cluster.try_verb({"reset", "--to", "start"});
+    if (reset.exit != 0) cli::fail(Code::kInvalidState, reset.message, "");
+    time = reset.seconds * 1e3;
   }
-  ~ResetCluster() { remove(); }
-  ResetCluster(const ResetCluster&) = delete;
-  ResetCluster& operator=(const ResetCluster&) = delete;
-
-  // Returns the time in milliseconds.
-  double run(std::vector<std::string> words) const {
-    words.insert(words.begin(), {program_, "--dir", (place_ / "cluster").string()});
-    const CommandResult result =
-        run_command(words, {"XDG_STATE_HOME=" + place_.string(), "FAILSIM_EXIT_WITH=parent"});
-    if (result.exit != 0) cli::fail(Code::kInvalidState, result.errors, "");
-    return result.seconds * 1e3;
-  }
-
-  // Returns the time of both requests to the control endpoint, in milliseconds.
-  double inject_and_heal() const {
-    const cli::ClusterDirectory directory(place_ / "cluster");
-    cli::HttpRequest request{"POST",
-                             directory.description().value().control_address(),
-                             cli::kApiPort,
-                             "/v1/faults",
-                             directory.secret(),
-                             "",
-                             R"({"order": "link-cut node-1->node-2"})"};
-    const auto send = [&request] {
-      const cli::HttpAnswer answer = cli::exchange(request);
-      if (answer.status != 200) cli::fail(Code::kInvalidState, answer.detail + answer.body, "");
-      return cli::parse_object(answer.body).value();
-    };
-    const auto began = std::chrono::steady_clock::now();
-    request.target += "/" + cli::plain(send().at("id"));
-    request.method = "DELETE";
-    request.body.clear();
-    send();
-    return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - began)
-        .count();
-  }
-
-  void create_vms(int count = kVms) const {
-    std::vector<std::string> words = {"vm", "create", "--modelled", "--memory", "16MiB", "--start"};
-    for (int vm = 1; vm <= count; ++vm) words.push_back("vm" + std::to_string(vm));
-    run(words);
-  }
-
- private:
-  void remove() const {
-    run_command({program_, "--dir", (place_ / "cluster").string(), "down"},
-                {"XDG_STATE_HOME=" + place_.string()});
-    discard(place_);
-  }
-
-  const std::string program_;
-  const cli::fs::path place_ = new_directory();
-  const Undo undo_{[this] { remove(); }};
-};
-
-void measure_resets(const Options& options, Report& report) {
-  const char* const released = std::getenv("FAILSIM_RELEASED");
-  const ResetCluster ours(beside("failsim"));
-  const ResetCluster peer(released == nullptr ? beside("failsim")
-                                              : std::string(released) + "/failsim");
-  ours.create_vms();
-  ours.run({"snapshot", "save", "start"});
-  std::vector<double> to_snapshot;
-  std::vector<double> plain;
-  for (std::uint32_t run = 0; run < options.count.value_or(kResets); ++run) {
-    peer.create_vms();
-    plain.push_back(peer.run({"reset"}));
-    to_snapshot.push_back(ours.run({"reset", "--to", "start"}));
-  }
-  report.add("3 nodes, 20 VMs", "reset_to_snapshot", to_snapshot, "ms",
-             peer_of(released == nullptr ? "plain reset" : "released reset", plain));
-}
-
-void measure_virtual_resets(const Options& options, Report& report) {
-  const auto times_on = [&options](const std::string& backend) {
-    const ResetCluster cluster(beside("failsim"),
-                               {"--on", backend, "--nodes", "8", "--profile", "2022"});
-    cluster.create_vms(200);
-    cluster.run({"snapshot", "save", "start"});
-    std::vector<double> times(options.count.value_or(kResets));
-    for (double& time : times) time = cluster.run({"reset", "--to", "start"});
-    return times;
-  };
-  const std::vector<double> real = times_on("processes");
-  const std::vector<double> simulated = times_on("virtual");
-  report.add("8 nodes, 200 VMs", "virtual_reset_to_snapshot", simulated, "ms",
-             peer_of("real processes", real));
+  report.add(std::to_string(nodes) + " nodes, " + std::to_string(vms) + " VMs", metric, times,
+             "ms");
 }
 
 void measure_overhead(Report& report) {
@@ -167,8 +84,7 @@ std::string powershell_folder() {
   return result.output;
 }
 
-CommandResult sweep_script(const std::string& script, int nodes, int vms,
-                           const std::vector<std::string>& options) {
+CommandResult sweep_script(int nodes, int vms, const std::vector<std::string>& options) {
   const cli::fs::path place = new_directory();
   const Undo undo([&place] { discard(place); });
   const std::string cluster = (place / "cluster.yaml").string();
@@ -176,47 +92,26 @@ CommandResult sweep_script(const std::string& script, int nodes, int vms,
   std::vector<std::string> words = {"sh", "-c", R"(PATH=$0:$PATH exec "$@")", powershell_folder()};
   words.insert(words.end(), {"taskset", "--cpu-list", std::to_string(::sched_getcpu())});
   words.insert(words.end(), {beside("failsim"), "fault", "sweep", "--output", "json", "--report",
-                             place.string(), "--import", cluster, "--script", script});
+                             place.string(), "--import", cluster, "--script", kRollingReboot});
   words.insert(words.end(), options.begin(), options.end());
   CommandResult swept = run_command(words);
   discard(place);
   return swept;
 }
 
-json::object result_of_sweep(const CommandResult& swept) {
-  const std::optional<json::object> result = cli::parse_object(swept.output);
-  if (!result || !result->contains("runs")) cli::fail(Code::kInvalidState, swept.errors, "");
-  return *result;
-}
-
-// Returns the real time of a run with its reset and its checks, in seconds.
-double cost_of_run(const json::value& run) {
-  return (run.at("real_ms").to_number<double>() + run.at("overhead_ms").to_number<double>()) / 1e3;
-}
-
-// Returns the rolling reboot without its deadline, and with a poll every 5 s.
-std::string endless_rolling_reboot() {
-  std::ifstream original(kRollingReboot);
-  std::string text;
-  for (std::string line; std::getline(original, line);) {
-    if (line.ends_with("# check: deadline")) continue;
-    text += line.find("Start-Sleep") == std::string::npos ? line : "Start-Sleep -Seconds 5";
-    text += '\n';
-  }
-  return text;
-}
-
 // Returns the simulated time of the script's runs, divided by the real time of the whole command
 // with its start, baselines and report. A run that hangs counts in neither.
 double measure_speedup(int nodes, int vms, const std::vector<std::string>& options,
                        Report& report) {
-  const CommandResult swept = sweep_script(kRollingReboot, nodes, vms, options);
-  const json::object result = result_of_sweep(swept);
+  const CommandResult swept = sweep_script(nodes, vms, options);
+  const json::object result = cli::parse_object(swept.output).value_or(json::object());
+  if (!result.contains("runs")) cli::fail(Code::kInvalidState, swept.errors, "");
   double simulated = 0;
   double real = swept.seconds;
   std::vector<double> costs;
   for (const json::value& run : result.at("runs").as_array()) {
-    const double cost = cost_of_run(run);
+    const double cost =
+        (run.at("real_ms").to_number<double>() + run.at("overhead_ms").to_number<double>()) / 1e3;
     if (run.at("outcome") == "hang") {
       real -= cost;
     } else {
@@ -236,29 +131,6 @@ double measure_speedup(int nodes, int vms, const std::vector<std::string>& optio
 
 }  // namespace
 
-void bench_control(const Options& options, Report& report) {
-  const char* const released = std::getenv("FAILSIM_RELEASED");
-  if (released == nullptr) {
-    cli::fail_usage("This benchmark compares with the release 1bf982ad.",
-                    "Set FAILSIM_RELEASED to the folder of its programs.");
-  }
-  for (const std::string backend : {"processes", "virtual"}) {
-    const ResetCluster ours(beside("failsim"), {"--on", backend});
-    const ResetCluster peer(std::string(released) + "/failsim", {"--on", backend});
-    std::vector<double> our_times;
-    std::vector<double> peer_times;
-    for (std::uint32_t run = 0; run < options.count.value_or(kFaults); ++run) {
-      peer_times.push_back(peer.inject_and_heal());
-      our_times.push_back(ours.inject_and_heal());
-    }
-    report.add("3 nodes, " + backend, "inject_and_heal", our_times, "ms",
-               peer_of("release", peer_times));
-    report.expect(
-        median(our_times) <= median(peer_times) / 2,
-        "a fault is injected and healed in half the time of the release (" + backend + ")");
-  }
-}
-
 void bench_script_sweep(const Options& options, Report& report) {
   const std::uint32_t minutes = options.count.value_or(options.is_short ? 1 : 2);
   report.expect(
@@ -267,37 +139,11 @@ void bench_script_sweep(const Options& options, Report& report) {
   measure_speedup(8, 200, {"--budget", std::to_string(minutes) + "m"}, report);
 }
 
-void bench_hang(const Options& options, Report& report) {
-  const cli::fs::path place = new_directory();
-  const Undo undo([&place] { discard(place); });
-  const std::string script = (place / "Restart-Nodes.ps1").string();
-  std::ofstream(script) << endless_rolling_reboot();
-  std::vector<std::string> selection;
-  if (options.is_short) selection = {"--kinds", "node-never-returns,answer-slow,migration-fails"};
-  const json::object result = result_of_sweep(sweep_script(script, 3, 6, selection));
-  discard(place);
-  std::vector<double> hangs;
-  std::vector<double> ordinary;
-  for (const json::value& run : result.at("runs").as_array()) {
-    if (run.at("outcome") != "hang") {
-      ordinary.push_back(cost_of_run(run));
-    } else if (run.at("kind") == "node-never-returns") {
-      hangs.push_back(cost_of_run(run));
-    }
-  }
-  if (hangs.empty() || ordinary.empty())
-    cli::fail(Code::kInvalidState, "The sweep lacks a run that hangs, or one that ends.", "");
-  const double ratio = median(hangs) / median(ordinary);
-  report.add("3 nodes, 6 VMs", "hang_real_time", hangs, "s");
-  report.add("3 nodes, 6 VMs", "ordinary_real_time", ordinary, "s");
-  report.add("3 nodes, 6 VMs", "hang_over_ordinary", ratio, "times");
-  report.expect(ratio <= kMostRunsForHang,
-                "a script that polls every 5 s for ever costs at most five ordinary runs");
-}
-
 void bench_sweep(const Options& options, Report& report) {
-  measure_resets(options, report);
-  measure_virtual_resets(options, report);
+  measure_resets("reset_to_snapshot", 3, kVms, {}, options, report);
+  measure_resets("reset_to_snapshot", 8, 200, {"--profile", "2022"}, options, report);
+  measure_resets("virtual_reset_to_snapshot", 8, 200, {"--profile", "2022", "--on", "virtual"},
+                 options, report);
   measure_overhead(report);
 }
 

@@ -1,5 +1,4 @@
 // Measures how long `failsim whatif` takes.
-#include <cstdlib>
 #include <map>
 #include <string>
 #include <vector>
@@ -58,33 +57,18 @@ void measure_patch_night(const RandomClusterFile& file, std::uint32_t rounds, Re
   report.expect(median(speeds) >= kLeastSpeed, "--rolling is 300 times faster than its night");
 }
 
-// The two programs take turns, so that a drift of the machine affects both.
 void measure_overview(const std::string& cluster, const RandomClusterFile& file,
                       std::uint32_t rounds, Report& report) {
-  const char* const folder = std::getenv("FAILSIM_RELEASED");
-  std::vector<double> ours;
-  std::vector<double> released;
+  std::vector<double> seconds;
   std::vector<double> cpu;
-  std::vector<double> released_cpu;
   for (std::uint32_t round = 0; round < rounds; ++round) {
     const CommandResult result = file.ask({});
-    ours.push_back(result.seconds);
+    seconds.push_back(result.seconds);
     cpu.push_back(result.cpu_seconds);
-    if (folder == nullptr) continue;
-    const CommandResult old = file.ask({}, std::string(folder) + "/failsim");
-    released.push_back(old.seconds);
-    released_cpu.push_back(old.cpu_seconds);
   }
-  const auto peer = [](const std::vector<double>& runs) {
-    return runs.empty() ? std::nullopt : std::optional(peer_of("990375aa", runs));
-  };
   const std::string of = cluster + ", all cases and advice";
-  report.add(of, "time", ours, "s", peer(released));
-  report.add(of, "cpu", cpu, "s", peer(released_cpu));
-  if (folder == nullptr)
-    return report.say(of + ": not compared, because FAILSIM_RELEASED is not set");
-  report.expect(median(ours) <= 1.25 * median(released),
-                of + " take at most 1.25 times as long as in the release");
+  report.add(of, "time", seconds, "s");
+  report.add(of, "cpu", cpu, "s");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "tools/dev/benchmark/leftovers.h"
+#include "tests/e2e/leftovers.h"
 
 #include <chrono>
 #include <fstream>
@@ -10,7 +10,7 @@
 #include "tools/base/errors.h"
 #include "tools/base/json.h"
 
-namespace failsim::bench {
+namespace failsim::test {
 
 namespace json = boost::json;
 
@@ -134,4 +134,4 @@ std::string left_behind(const std::string& node, const Footprint& before, const 
   return "";
 }
 
-}  // namespace failsim::bench
+}  // namespace failsim::test

@@ -10,7 +10,7 @@
 #include "tools/backend/client/client.h"
 #include "tools/backend/client/directory.h"
 
-namespace failsim::bench {
+namespace failsim::test {
 
 struct Footprint {
   std::size_t threads = 0;  // guests share one
@@ -29,4 +29,4 @@ Footprint footprint_of(const cli::ClusterDirectory& cluster, cli::Client& client
 // descriptors come and go with clients and with the files of the store.
 std::string left_behind(const std::string& node, const Footprint& before, const Footprint& now);
 
-}  // namespace failsim::bench
+}  // namespace failsim::test
