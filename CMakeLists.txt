@@ -29,7 +29,7 @@ if(FAILSIM_BUILD_TESTS AND GTest_FOUND)
   enable_testing()
   add_subdirectory(tests)
 elseif(FAILSIM_BUILD_TESTS)
-  message(STATUS "No tests: GoogleTest is missing. `tools/setup tests` installs it.")
+  message(STATUS "No tests: GoogleTest is missing. `tools/setup tests/googletest` installs it.")
 endif()
 
 # The code whose speed matters: the core, storage, the data path of writes and migrations, the simulator, and what

@@ -15,8 +15,8 @@ part_setup() {
 
 part_lint() { "$root/.ci/lint"; }
 
-# The tests of the README, with the planted bugs among them.
-part_test() { "$root/tools/test"; }
+# One ctest runs both groups, so that the tests that wait overlap with those that compute.
+part_test() { "$root/tools/test" --all; }
 
 # Compiling for a sanitizer costs more than running most tests under it, so this build is not optimised and
 # contains only the engine. The long tests are left to `.ci/deep sanitizers`.
@@ -122,8 +122,11 @@ part_ansible() { "$root/tests/shipped/ansible"; }
 
 # Another CMake project builds failsim with GCC from a Git URL, and the unit tests run on that build.
 part_fetch-content() { "$root/tests/shipped/fetch-content"; }
-part_debian13() { "$root/tools/on-debian" trixie bash -c 'tools/demo && tools/test'; }
-part_conda-forge() { "$root/tools/on-debian" --user bookworm bash -c 'tools/demo && tools/test'; }
+
+# The README's commands come first. On a new Debian 13, that shows any test that lacks the label `extra` but needs it.
+newcomer='tools/demo && tools/test && tools/test --all --label-regex extra'
+part_debian13() { "$root/tools/on-debian" trixie bash -c "$newcomer"; }
+part_conda-forge() { "$root/tools/on-debian" --user bookworm bash -c "$newcomer"; }
 part_archive() { "$root/tests/shipped/archive"; }
 part_package() { "$root/tests/shipped/package"; }
 part_images() { "$root/tests/shipped/images"; }

@@ -1,3 +1,5 @@
+# A test that needs more than the build's packages and GoogleTest has the label `extra`. Only `tools/test --all` runs it.
+
 set(run_or_skip ${CMAKE_CURRENT_SOURCE_DIR}/skips/run-or-skip)
 
 # Without NO_PRETTY_VALUES, the name of a test would contain the bytes of its parameter.

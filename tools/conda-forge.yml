@@ -35,9 +35,10 @@ dependencies:
   - krb5=1.22.2
   - bubblewrap=0.11.1
 
-  # The tests. Those that need another program of tests/packages.txt are skipped without it.
+  # The tests. Those of `tools/test --all` that need another program of tests/packages.txt are skipped without it.
   - gtest=1.16.0
   - gmock=1.16.0
+  - perl=5.44.0  # counts the results; every Debian has it
   - curl=8.23.0
   - jq=1.8.2
   - jsonschema=4.26.0

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 foreach(file ${files})
   string(REGEX REPLACE "^test_|\\.py$" "" name ${file})

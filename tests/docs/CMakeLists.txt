@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # The manual is README.md, CONTRIBUTING.md and docs/. Each hand-written page is one test, which checks its
 # code blocks and types its examples. The pages that the program generates show synopses, not examples;
 # other tests compare them with the program. The README files of source folders are not typed.

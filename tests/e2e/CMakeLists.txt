@@ -78,7 +78,9 @@ target_link_libraries(leftovers PUBLIC failsim_cli project_options)
 add_library(kill_at_step MODULE kill_at_step.cc)
 target_link_libraries(kill_at_step PRIVATE project_options ${CMAKE_DL_LIBS})
 add_dependencies(e2e_test failsim failsim-node kill_at_step missing_sync)
-gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep*" PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
+gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "-Deep*" TEST_LIST quick_e2e_tests
+  PROPERTIES LABELS e2e COST 200 TIMEOUT 180)
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/extra.cmake)
 # The deep tests that this filter leaves out are registered below.
 gtest_discover_tests(e2e_test ${discovery} TEST_FILTER "Deep*-Deep/*:DeepRunClock.*:DeepMigrationForecast.*"
   PROPERTIES LABELS e2e TIMEOUT 600)

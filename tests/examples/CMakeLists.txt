@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # The examples of docs/how-to/testing.md, each run as its user would. tests/shipped/images runs container/.
 foreach(example pytest go pester shell)
   add_test(NAME Example.${example} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${example}

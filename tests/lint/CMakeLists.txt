@@ -16,5 +16,5 @@ set_tests_properties(Setup.UsesCondaForgeWithoutApt PROPERTIES LABELS unit)
 
 add_test(NAME Version.TagProjectAndChangelogAgree COMMAND ${PROJECT_SOURCE_DIR}/tools/dev/version)
 add_test(NAME Version.AptOrdersCommitsAndReleases COMMAND ${BASH} ${CMAKE_CURRENT_SOURCE_DIR}/version_test.sh)
-set_tests_properties(Version.TagProjectAndChangelogAgree Version.AptOrdersCommitsAndReleases PROPERTIES
-  LABELS unit SKIP_RETURN_CODE 77)
+set_tests_properties(Version.TagProjectAndChangelogAgree PROPERTIES LABELS unit)
+set_tests_properties(Version.AptOrdersCommitsAndReleases PROPERTIES LABELS "unit;extra" SKIP_RETURN_CODE 77)

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # The model of the hand-over: every state of it, then every bug planted in it, then every step of the
 # declaration, each of which has to be seen in some history. Each test compiles a verifier of its own, so the
 # quick run has one test of each kind and the deep run has the rest.

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.Tests.ps1)
 list(REMOVE_ITEM files Observed.Tests.ps1)
 foreach(file ${files})

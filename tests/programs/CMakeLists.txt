@@ -1,7 +1,7 @@
 # The user's own programs in VMs, on real processes.
 function(failsim_program_test name file)
   add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim> ${file})
-  set_tests_properties(${name} PROPERTIES LABELS e2e COST 100 TIMEOUT 900 SKIP_RETURN_CODE 77)
+  set_tests_properties(${name} PROPERTIES LABELS "e2e;extra" COST 100 TIMEOUT 900 SKIP_RETURN_CODE 77)
 endfunction()
 
 foreach(part following endings refusals computer disk other_writers histories network network_faults services)

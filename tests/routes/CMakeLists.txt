@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # Each operation in each bad state, by every route. compare.py lists the states.
 foreach(state target-dead other-dead no-quorum cluster-stopped frozen isolated service-stopped migrating vm-off
     shutdown-scheduled)

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # This program skips on purpose, so only self_test.py runs it.
 add_executable(skipping_sample sample.cc)
 target_link_libraries(skipping_sample PRIVATE project_options GTest::gtest GTest::gtest_main)

@@ -97,6 +97,31 @@ class Counting(Project):
                     "2 passed, 0 failed, 3 skipped")
 
 
+class Groups(Project):
+    def setUp(self) -> None:
+        super().setUp()
+        shutil.copy(ROOT / "tools/test", self.folder / "tools")
+        self.write("tools/setup", '#!/bin/sh\necho "$@" >installed\n')
+        (self.folder / "tools/setup").chmod(0o755)
+        self.write("tools/dev/lib.sh", (ROOT / "tools/dev/lib.sh").read_text() + "build() { true; }\n")
+        self.write("CMakePresets.json", json.dumps(PRESETS).replace('"p"', '"release"'))
+        self.write("CTestTestfile.cmake", "add_test(A true)\nadd_test(B false)\n"
+                                          "set_tests_properties(B PROPERTIES LABELS extra)\n")
+
+    def test_the_plain_command_leaves_out_the_extra_tests_and_their_packages(self) -> None:
+        output = self.expect(0, "1 passed, 0 failed, 0 skipped", script="tools/test")
+        self.assertIn("tools/test --all", output.splitlines()[-2])
+        self.assertEqual((self.folder / "installed").read_text(), "tests/googletest\n")
+
+    def test_all_runs_each_test_once(self) -> None:
+        output = self.expect(1, "failed: B", "1 passed, 1 failed, 0 skipped", script="tools/test --all")
+        self.assertNotIn("--all", output)
+        self.assertEqual((self.folder / "installed").read_text(), "tests\n")
+
+    def test_other_arguments_go_to_ctest(self) -> None:
+        self.expect(1, "0 passed, 1 failed, 0 skipped", script="tools/test -R B --all")
+
+
 class InCi(Project):
     def test_part_test_and_reason_must_all_be_listed(self) -> None:
         self.define(A="true", B="skip 'No tape.'")

@@ -3,6 +3,7 @@
 
 # run_tests PRESET [CTEST ARGUMENT...]: runs the tests of a test preset and prints, as its last line,
 # "N passed, N failed, N skipped". Fails if a test failed, or if no test was found.
+# The variable `left_out` may hold a line about the tests that were not selected. It is printed above the results.
 run_tests() {
   local preset=$1 status=0 bytes=$((1 << 30))
   local report=$logs/junit-$preset.xml
@@ -11,9 +12,10 @@ run_tests() {
   # By default, ctest keeps only the start of a test's output, and skips are named at its end.
   env -C "$root" ctest --preset "$preset" --output-junit "$report" \
     --test-output-size-passed "$bytes" --test-output-size-failed "$bytes" "$@" || status=$?
+  [[ -z ${left_out:-} ]] || echo "$left_out"
   [[ -f $report ]] || die "ctest wrote no report for preset $preset; its message is above."
   _failed_output "$preset" >>"$logs/failed-tests.log"
-  python3 "$root/tests/skips/report.py" "$report" || status=$?
+  perl "$root/tests/skips/report.pl" "$report" || status=$?
   return "$status"
 }
 

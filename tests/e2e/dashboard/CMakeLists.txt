@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS extra)
+
 # Each test of dashboard_test.js is one of ctest.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS dashboard_test.js)
 file(STRINGS dashboard_test.js heads REGEX "^  async [A-Z]")
@@ -18,4 +20,5 @@ add_test(NAME Dashboard.Source
   COMMAND bash -c [[source ../../skips/needs.sh && needs node && node source_test.js "$0"]]
     ${PROJECT_BINARY_DIR}/installed/openapi.json
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(Dashboard.Source PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
+# ctest does not give the label of this folder to a test with another working directory.
+set_tests_properties(Dashboard.Source PROPERTIES LABELS "unit;extra" SKIP_RETURN_CODE 77)

@@ -8,4 +8,4 @@ failsim_test(report_test
 add_test(NAME ReportPage.SaysWhatHoldsAtAMoment
   COMMAND ${run_or_skip} node ${CMAKE_CURRENT_SOURCE_DIR}/page_test.js
     ${PROJECT_SOURCE_DIR}/tools/check/report/page/model.js)
-set_tests_properties(ReportPage.SaysWhatHoldsAtAMoment PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
+set_tests_properties(ReportPage.SaysWhatHoldsAtAMoment PROPERTIES LABELS "unit;extra" SKIP_RETURN_CODE 77)
