@@ -32,7 +32,7 @@ forbidden=(
   '\brandom_device\b'
   '\bstd::(random_)?shuffle\b'      # libraries draw differently from the same engine
   '\b\w+_distribution\b'
-  '\bboost/(?!json|describe/|mp11/|algorithm/hex|uuid/uuid_io)'  # these parts only compute
+  '\bboost/(?!json|describe/|mp11/|algorithm/hex|uuid/uuid_io|locale/encoding_utf)'  # these parts only compute
   '\brocksdb/'
 )
 
