@@ -13,8 +13,10 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace failsim;
   using namespace failsim::whatif;
-  const ClusterInput reading =
-      read_cluster_input({{"f", std::string(data, data + size)}}, kMaximumSize / 64);
+  // In a code page, most mutations are still valid text and so reach the parsers.
+  const char* const encoding = size % 2 == 0 ? "UTF-8" : "windows-1252";
+  const ClusterInput reading = read_cluster_input({{"f", std::string(data, data + size)}},
+                                                  kMaximumSize / 64, {.encoding = encoding});
   require(reading.cluster.has_value() == reading.problems.empty());
   for (const std::string& problem : reading.problems) require(problem.starts_with("f:"));
   if (!reading.cluster) return 0;

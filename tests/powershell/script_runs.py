@@ -111,11 +111,12 @@ class Quick(ScriptTest):
             Resume-ClusterNode HV01 -ErrorAction Ignore | Out-Null
             exit 0"""
         cases = "--only", "1:refused", "--only", "2:refused"
-        arguments = "--answer", "Count=3", "--", "-Site", "Büro $x", "-Force"
+        arguments = "--encoding", "windows-1252", "--answer", "Count=3", "--", "-Site", "Büro $x", "-Force"
         asked, careless = self.result("fault sweep", script, *cases, *arguments, encoding="cp1252")["runs"]
         self.assertEqual((asked["outcome"], asked["prompt"]), ("asked-operator", "Go on?"))
         self.assertEqual((asked["fault_origin"]["line"], asked["fault_origin"]["cmdlet"]), (3, "Suspend-ClusterNode"))
         self.assertEqual((careless["outcome"], careless["exit"]), ("false-success", 0))
+        self.assertIn("--encoding windows-1252", careless["replay"])
         self.assertFalse((self.folder / "left").exists())
 
     def test_no_answer_to_a_hidden_prompt_is_in_the_report(self):
@@ -300,11 +301,25 @@ class Deep(ScriptTest):
         causes = {
             None: "does not exist", b"": "has no function", b"\nfunction a {": "syntax error in line 2",
             "function a { }".encode("utf-16-le"): "UTF-16 without a byte order mark",
+            b"\r\n# \xfc": "ps1:2:1: This line is not valid UTF-8. Save the file as UTF-8, or add --encoding",
             b"$MockedModules = Get-Date": "names in quotes in line 1", b"$MockedModules = '../a'": "no module's name"}
         for content, cause in causes.items():
             if content is not None:
                 (self.folder / "mocks.ps1").write_bytes(content)
             ended = self.failsim("run", "1", "--mocks", "mocks.ps1")
+            self.assertEqual(ended.returncode, 64)
+            self.assertIn(cause, ended.stderr)
+
+    def test_encoding_applies_to_the_script_and_the_mocks(self):
+        mocks = '. "$PSScriptRoot/more.ps1"; function Get-Both { "Да, $(Get-No)" }'
+        (self.folder / "mocks.ps1").write_text(mocks, "cp1251")
+        (self.folder / "more.ps1").write_text('function Get-No { "Нет" }', "cp1251")
+        script = '\n"$(Get-Both), Может"'
+        ended = self.failsim("run", script, "--mocks", "mocks.ps1", "--encoding", "windows-1251", encoding="cp1251")
+        self.assertIn("Да, Нет, Может", ended.stdout, ended.stderr)
+        for options, cause in {(): "My Script.ps1:2:1: This line is not valid UTF-8.",
+                               ("--encoding", "ansi"): '"ansi" is not a known encoding'}.items():
+            ended = self.failsim("run", script, *options, encoding="cp1251")
             self.assertEqual(ended.returncode, 64)
             self.assertIn(cause, ended.stderr)
 

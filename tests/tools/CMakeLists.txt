@@ -24,6 +24,7 @@ failsim_test(failsim_cli_test
     backend/shutdown_test.cc
     backend/processes/store_damage_test.cc
     base/csv_test.cc
+    base/file_text_test.cc
     base/files_test.cc
     base/process_test.cc
     base/readable_test.cc

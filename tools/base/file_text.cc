@@ -1,7 +1,12 @@
 #include "tools/base/file_text.h"
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdint>
 #include <utility>
+
+#include <iconv.h>
 
 #include "cluster/base/unicode.h"
 #include "cluster/property/utf16.h"
@@ -11,71 +16,125 @@ namespace {
 
 using namespace std::string_view_literals;
 
-// The first character of these files is ASCII, so UTF-16 is recognized without its mark, too.
-Result<std::string> as_utf8(std::string bytes) {
-  const bool is_big = bytes.starts_with("\xFE\xFF") || (bytes.size() > 1 && bytes[0] == '\0');
-  const bool is_little = bytes.starts_with("\xFF\xFE") || (bytes.size() > 1 && bytes[1] == '\0');
-  for (std::size_t at = 0; is_big && at + 1 < bytes.size(); at += 2) {
-    std::swap(bytes[at], bytes[at + 1]);
+// The mark of UTF-32LE begins with that of UTF-16LE, so it comes first.
+constexpr std::pair<std::string_view, const char*> kByteOrderMarks[] = {
+    {"\xFF\xFE\0\0"sv, "UTF-32LE"},
+    {"\0\0\xFE\xFF"sv, "UTF-32BE"},
+    {"\xFF\xFE", "UTF-16LE"},
+    {"\xFE\xFF", "UTF-16BE"},
+    {"\xEF\xBB\xBF", "UTF-8"}};
+
+Encoding marked_encoding(std::string_view bytes) {
+  for (const auto& [mark, name] : kByteOrderMarks) {
+    if (bytes.starts_with(mark)) return name;
   }
-  if (is_big || is_little) return utf8_of_utf16le(bytes);
-  return bytes;
+  return std::nullopt;
 }
 
-// Returns nothing if the line has one of the five bytes that Windows-1252 leaves undefined.
-std::optional<std::string> utf8_of_windows_1252(std::string_view line) {
-  constexpr std::u16string_view kFrom0x80 = u"€\0‚ƒ„…†‡ˆ‰Š‹Œ\0Ž\0\0‘’“”•–—˜™š›œ\0žŸ"sv;
-  static_assert(kFrom0x80.size() == 0x20);
-  std::string utf16;
-  for (const char c : line) {
-    const auto byte = static_cast<unsigned char>(c);
-    const char16_t unit = byte >= 0x80 && byte < 0xA0 ? kFrom0x80[byte - 0x80U] : char16_t{byte};
-    if (unit == 0) return std::nullopt;
-    utf16 += {static_cast<char>(unit & 0xFF), static_cast<char>(unit >> 8)};
-  }
-  return utf8_of_utf16le(utf16).take();
+// Windows means its code page 932 by Shift JIS. iconv would read each backslash as a yen sign.
+std::string iconv_name(const std::string& name) {
+  const std::string lower = folded(name);
+  return lower == "shift_jis" || lower == "shift-jis" || lower == "sjis" ? "CP932" : name;
 }
 
-DecodedText undecodable(Position position, std::string why,
-                        std::string next = "Save it as UTF-8.") {
-  return {"", Problem{position, std::move(why), std::move(next)}};
+std::string with_line_feeds(std::string_view text) {
+  std::string lines;
+  for (std::size_t end = text.find('\r'); end != text.npos; end = text.find('\r')) {
+    lines.append(text.substr(0, end)).push_back('\n');
+    text.remove_prefix(end + (text.substr(end).starts_with("\r\n") ? 2 : 1));
+  }
+  return lines.append(text);
+}
+
+DecodedText refused_after(std::string_view valid, std::string why, std::string next) {
+  const auto line = static_cast<std::uint32_t>(std::ranges::count(with_line_feeds(valid), '\n'));
+  return {"", Problem{{line + 1, 1}, std::move(why), std::move(next)}};
+}
+
+DecodedText as_utf8(std::string_view bytes, const Encoding& encoding) {
+  if (bytes.starts_with("PK\3\4") || bytes.starts_with("\xD0\xCF\x11\xE0")) {
+    return {"", Problem{{},
+                        "This is an Excel workbook or an archive, not a text file.",
+                        "Save a workbook as CSV UTF-8, or unpack an archive."}};
+  }
+  const Encoding marked = marked_encoding(bytes);
+  const std::string name = marked.value_or(encoding.value_or(kDefaultEncoding));
+  const auto advice = [&](const std::string& option) {
+    return "Save the file as UTF-8" + (encoding && !marked ? ", or add " + option : ".");
+  };
+  // If UTF-8 were the target, glibc would accept numbers above U+10FFFF.
+  const Recoded units = recode(bytes, iconv_name(name), "UTF-16LE").value();
+  std::string text = utf8_of_utf16le(units.bytes).take();
+  if (const std::size_t zero = text.find('\0'); zero != std::string::npos) {
+    return refused_after(text.substr(0, zero),
+                         "This line has a zero byte: the file is binary, mixes encodings, or is in "
+                         "UTF-16 without a byte order mark.",
+                         advice("--encoding utf-16le."));
+  }
+  if (units.is_complete) return {std::move(text), std::nullopt};
+  return refused_after(
+      text,
+      "This line is not valid " + name + (marked ? ", which the byte order mark names." : "."),
+      advice(name == kDefaultEncoding ? "--encoding windows-1252, which Excel and Windows "
+                                        "PowerShell 5.1 often need, or another code page."
+                                      : "--encoding with the file's own code page."));
 }
 
 }  // namespace
 
-DecodedText decode_text(std::string_view bytes) {
-  if (bytes.starts_with("PK\3\4") || bytes.starts_with("\xD0\xCF\x11\xE0")) {
-    return undecodable({}, "This is an Excel workbook or an archive, not a text file.",
-                       "Save a workbook as CSV UTF-8, or unpack an archive.");
-  }
-  if (bytes.starts_with("\xFF\xFE\0\0"sv) || bytes.starts_with("\0\0\xFE\xFF"sv)) {
-    return undecodable({}, "The file is UTF-32.");
-  }
-  const Result<std::string> whole = as_utf8(std::string(bytes));
-  if (!whole) return undecodable({}, "The file starts as UTF-16 but is not valid UTF-16.");
-  std::string_view rest = whole.value();
-  while (rest.starts_with("\xEF\xBB\xBF")) rest.remove_prefix(3);
-  if (rest.ends_with('\x1A')) rest.remove_suffix(1);  // `copy a+b` ends a file with Control-Z.
-  DecodedText decoded;
-  for (std::uint32_t number = 1; !rest.empty(); ++number) {
-    const std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
-    if (line.find('\0') != std::string_view::npos) {
-      return undecodable({number, 1},
-                         "This line has a zero byte: the file is binary, or mixes encodings.");
-    }
-    if (characters_in(line)) {
-      decoded.text += line;
-    } else if (const std::optional<std::string> converted = utf8_of_windows_1252(line)) {
-      decoded.text += *converted;
-      if (decoded.first_ansi_line == 0) decoded.first_ansi_line = number;
-    } else {
-      return undecodable({number, 1}, "This line is not UTF-8, UTF-16 or Windows-1252.");
-    }
-    decoded.text += '\n';
-    rest.remove_prefix(line.size());
-    rest.remove_prefix(std::min<std::size_t>(rest.size(), rest.starts_with("\r\n") ? 2 : 1));
-  }
+DecodedText decode_text(std::string_view bytes, const Encoding& encoding) {
+  DecodedText decoded = as_utf8(bytes, encoding);
+  std::string_view text = decoded.text;
+  while (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+  if (text.ends_with('\x1A')) text.remove_suffix(1);  // `copy a+b` ends a file with Control-Z.
+  decoded.text = with_line_feeds(text);
+  if (!decoded.text.empty() && !decoded.text.ends_with('\n')) decoded.text += '\n';
   return decoded;
+}
+
+DecodedText decode_script(std::string_view bytes, const Encoding& encoding) {
+  DecodedText decoded = as_utf8(bytes, encoding);
+  if (!decoded.problem && marked_encoding(bytes)) decoded.text = bytes;
+  return decoded;
+}
+
+bool is_script_name(std::string_view file) {
+  const std::string name = folded(file);
+  return name.ends_with(".ps1") || name.ends_with(".psm1") || name.ends_with(".psd1");
+}
+
+// iconv takes an empty name for the locale's encoding, and what follows a slash for options.
+bool is_encoding(const std::string& name) {
+  return !name.empty() && name.find('/') == std::string::npos &&
+         recode("", iconv_name(name), "UTF-16LE").has_value();
+}
+
+std::optional<Recoded> recode(std::string_view bytes, const std::string& from,
+                              const std::string& to, std::string_view replacement) {
+  iconv_t converter = ::iconv_open(to.c_str(), from.c_str());
+  if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
+  Recoded result;
+  char* in = const_cast<char*>(bytes.data());
+  std::size_t left = bytes.size();
+  std::array<char, 65536> buffer;
+  for (bool is_last = false; !is_last;) {
+    is_last = left == 0;  // A call without input writes what the converter has held back.
+    char* out = buffer.data();
+    std::size_t room = buffer.size();
+    const std::size_t status = ::iconv(converter, is_last ? nullptr : &in, &left, &out, &room);
+    const bool is_invalid = status == static_cast<std::size_t>(-1) && errno != E2BIG && !is_last;
+    result.bytes.append(buffer.data(), out);
+    if (!is_invalid) continue;
+    result.is_complete = false;
+    if (replacement.empty()) break;
+    result.bytes += replacement;
+    do {
+      ++in;
+      --left;
+    } while (from == "UTF-8" && left > 0 && (*in & 0xC0) == 0x80);
+  }
+  ::iconv_close(converter);
+  return result;
 }
 
 }  // namespace failsim::scenario

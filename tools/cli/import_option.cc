@@ -79,6 +79,30 @@ void refuse_column_option(const Arguments& arguments) {
                "Name the file, or leave the option out.");
 }
 
+Argument encoding_option() {
+  return option(
+      "--encoding", "NAME",
+      "The encoding, such as `windows-1252`, of the cluster files, CSV files, scripts and "
+      "mocks that have no byte order mark",
+      scenario::kDefaultEncoding);
+}
+
+std::string chosen_encoding(const Arguments& arguments) {
+  std::string name = arguments.text("--encoding");
+  if (!scenario::is_encoding(name)) {
+    fail_usage("--encoding: \"" + shortened(name) + "\" is not a known encoding.",
+               "Write it like windows-1252, cp850 or shift_jis. `iconv --list` prints all names.");
+  }
+  return name;
+}
+
+void refuse_encoding_option(const Arguments& arguments) {
+  if (arguments.given("--encoding")) {
+    fail_usage("--encoding needs a cluster file, a CSV file, --script or --mocks.",
+               "Leave it out. Other files must be in UTF-8 or have a byte order mark.");
+  }
+}
+
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
                                       const Arguments& arguments, bool is_realistic) {
   Result<std::uint64_t> node_memory = std::uint64_t{0};
@@ -95,7 +119,8 @@ whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
       whatif::read_cluster_input(files, node_memory.value(),
                                  {{profile_option(arguments), is_realistic},
                                   arguments.given("--witness"),
-                                  arguments.all("--column")});
+                                  arguments.all("--column"),
+                                  chosen_encoding(arguments)});
   if (input.cluster && node_memory.value() != 0 && !input.cluster->uses_node_memory) {
     fail_usage("--node-memory has no effect, because the file gives the memory of every node.",
                "Leave it out.");

@@ -15,8 +15,14 @@ Argument column_option();
 // Throws a usage error if --column is given. Call it when there is no file to read.
 void refuse_column_option(const Arguments& arguments);
 
-// Reads the files, of which "-" is standard input, with --node-memory and --column. The result has
-// a cluster. Problems end in a Failure that has a line for each of them.
+Argument encoding_option();
+// Returns the value of --encoding. Throws a usage error if it names no encoding.
+std::string chosen_encoding(const Arguments& arguments);
+// Throws a usage error if --encoding is given. Call it when there is no file for it.
+void refuse_encoding_option(const Arguments& arguments);
+
+// Reads the files, of which "-" is standard input, with --node-memory, --column and --encoding. The
+// result has a cluster. Problems end in a Failure that has a line for each of them.
 whatif::ClusterInput cluster_in_files(const std::vector<std::string>& paths,
                                       const Arguments& arguments, bool is_realistic);
 

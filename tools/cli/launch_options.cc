@@ -243,6 +243,7 @@ std::vector<Argument> up_arguments() {
           "Create the cluster from a cluster file, such as one written by `failsim export`, or "
           "from CSV files; repeat the option for each (see docs/reference/cluster-file.md)"),
       column_option(),
+      encoding_option(),
       option(
           "--service", "FILE",
           "Start the services of this file in VMs, also in a cluster that runs already, and wait "

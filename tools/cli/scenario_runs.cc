@@ -47,7 +47,7 @@ json::object explained_result(const Scenario& run, const Outcome& outcome) {
 
 std::string replay_line(const Scenario& run, const Arguments& arguments) {
   std::string line = "failsim scenario run " + shell_word(run.file);
-  for (const std::string option : {"--import", "--column", "--node-memory"}) {
+  for (const std::string option : {"--import", "--column", "--encoding", "--node-memory"}) {
     for (const std::string& value : arguments.all(option))
       line += " " + option + " " + shell_word(value);
   }

@@ -22,9 +22,10 @@ constexpr std::chrono::seconds kUsualFaultDuration{3};
 
 // The options of `up` that describe the cluster of a sweep.
 std::vector<Argument> sweep_cluster_arguments() {
-  constexpr std::string_view kShared[] = {"--import", "-n,--nodes",  "--sites",   "--networks",
-                                          "--name",   "--set",       "--profile", "--node-memory",
-                                          "--strict", "--realistic", "--s2d",     "--column"};
+  constexpr std::string_view kShared[] = {"--import",  "-n,--nodes",  "--sites",   "--networks",
+                                          "--name",    "--set",       "--profile", "--node-memory",
+                                          "--strict",  "--realistic", "--s2d",     "--column",
+                                          "--encoding"};
   std::vector<Argument> arguments = up_arguments();
   std::erase_if(arguments,
                 [&](const Argument& one) { return std::ranges::count(kShared, one.name) == 0; });
@@ -200,6 +201,7 @@ void read_cluster(Context& context, Arguments arguments, sweep::Options& options
     }
   } else {
     refuse_column_option(arguments);
+    if (!options.script && !options.mocks) refuse_encoding_option(arguments);
   }
   if (!arguments.given("--name")) arguments.set("--name", {file ? file->name : "failsim"});
   LaunchOptions launch = launch_options(context, arguments);
@@ -233,7 +235,9 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
                                const std::string& verb) {
   sweep::Options options;
   read_program(arguments, verb, options);
-  if (arguments.given("--mocks")) options.mocks = sweep::read_mocks(arguments.text("--mocks"));
+  options.encoding = chosen_encoding(arguments);
+  if (arguments.given("--mocks"))
+    options.mocks = sweep::read_mocks(arguments.text("--mocks"), options.encoding);
   options.setup = arguments.text("--setup");
   options.expect = arguments.all("--expect");
   options.always = arguments.all("--always");

@@ -155,13 +155,15 @@ TEST_F(SweepReport, QuotesOnlyScriptsInTheFolder) {
   replace_file(folder_ / "outside.ps1", "text");
   replace_file(folder_ / "scripts/data.txt", "text");
   replace_file(folder_ / "scripts/wide.ps1", std::string("\xFF\xFEo\0k\0", 6));
+  replace_file(folder_ / "scripts/narrow.ps1", "#\r\n\xC4\xE0\r\n");
   fs::create_symlink(folder_ / "outside.ps1", folder_ / "scripts/link.ps1");
-  const SourceLines sources({folder_ / "scripts"});
+  const SourceLines sources({folder_ / "scripts"}, "windows-1251");
   for (const std::string& name : std::vector<std::string>{"../outside.ps1", folder_ / "outside.ps1",
                                                           "link.ps1", "data.txt", "", "/"})
     EXPECT_EQ(sources.describe({name, 1}).at("source"), "") << name;
   EXPECT_EQ(sources.describe({"wide.ps1", 1}).at("source"), "ok");
   EXPECT_EQ(sources.describe({"wide.ps1", 2}).at("source"), "");
+  EXPECT_EQ(sources.describe({"narrow.ps1", 2}).at("source"), "Да");
 }
 
 TEST_F(SweepReport, GivesNoAllClearForRunsThatWereNotMade) {

@@ -273,6 +273,9 @@ TEST_F(CommandLineTest, ValuesThatMakeNoSenseAreRefusedBeforeAClusterIsAsked) {
   expect_refused("up -n 0", 64, "--nodes");
   expect_refused("up -n 65", 64, "--nodes");
   expect_refused("up --node-memory 1", 64, "--node-memory");
+  for (const char* verb : {"up", "whatif"})
+    expect_refused(verb + std::string(" --encoding cp850"), 64, "--encoding needs a cluster file");
+  expect_refused("whatif /dev/null --encoding ansi", 64, "is not a known encoding");
   expect_refused("status --time-limit soon", 64, "--time-limit");
 }
 

@@ -179,9 +179,9 @@ TEST(ScenarioFile, IsTheSameHoweverItWasSaved) {
       "failsim: 2\r\nnetwork: {rate: 1250000000B/s, loss: 0.5%}\r\nvms:\r\n  Büro:\r\n"
       "    start: false\r\n    Priority: 3000\r\n    AntiAffinityClassNames: [sql, dc]\r\n";
   const std::string in_words =
-      "failsim: 2\nnetwork: {rate: 10Gb/s, loss: '0,5%'}\nvms:\n  B\xFCro:\n"
+      "failsim: 2\nnetwork: {rate: 10Gb/s, loss: '0,5%'}\nvms:\n  Büro:\n"
       "    start: No\n    Priority: High\n    AntiAffinityClassNames: sql, dc\n";
-  for (const std::string& saved : {"\xEF\xBB\xBF" + text, utf16le_of_utf8(text).take(),
+  for (const std::string& saved : {"\xEF\xBB\xBF" + text, utf16le_of_utf8("\xEF\xBB\xBF" + text).take(),
                                    "```yaml\n" + text + "```", in_words}) {
     const Reading reading = read_yaml(saved);
     ASSERT_TRUE(reading.scenario.has_value()) << to_line("", reading.problems.front());

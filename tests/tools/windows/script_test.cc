@@ -17,7 +17,9 @@ class ScriptFolder : public testing::Test {
     cli::make_directories(cli::fs::path(folder_ / name).parent_path());
     cli::replace_file(folder_ / name, content);
   }
-  FileTree read() const { return read_script_folder(folder_.path(), folder_ / "runs"); }
+  FileTree read(const std::string& encoding = "UTF-8") const {
+    return read_script_folder(folder_.path(), folder_ / "runs", encoding);
+  }
 
   const TemporaryDirectory folder_;
   const TemporaryDirectory disk_;
@@ -34,13 +36,14 @@ TEST_F(ScriptFolder, LeavesOutReportsClustersAndPipes) {
   EXPECT_EQ(tree.entries[1].name, "data");
 }
 
-TEST_F(ScriptFolder, ConvertsOnlyAnsiScripts) {
-  add("lib/ansi.PSM1", "B\xFCro \x96");
-  add("utf8.ps1", "Büro");
+TEST_F(ScriptFolder, ConvertsOnlyScriptsWithoutAByteOrderMark) {
+  add("lib/ansi.PSM1", "B\xFCro \x96\r\n");
+  add("utf8.ps1", "\uFEFFBüro");
   add("utf16.ps1", "\xFF\xFE\xAC\x20");
   add("data.csv", "B\xFCro");
-  write_tree(read(), disk_.path());
-  EXPECT_EQ(cli::read_file(disk_ / "lib/ansi.PSM1"), "Büro –");
+  EXPECT_THROW(read(), cli::Failure);
+  write_tree(read("windows-1252"), disk_.path());
+  EXPECT_EQ(cli::read_file(disk_ / "lib/ansi.PSM1"), "Büro –\r\n");
   for (const char* name : {"utf8.ps1", "utf16.ps1", "data.csv"})
     EXPECT_EQ(cli::read_file(disk_ / name), cli::read_file(folder_ / name));
 }

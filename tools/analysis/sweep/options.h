@@ -50,6 +50,7 @@ struct Options {
   std::optional<ScriptOptions> script;
   std::vector<PromptAnswer> answers;
   std::optional<Mocks> mocks;
+  std::string encoding = "UTF-8";  // of the scripts and mocks without a byte order mark
   // The runs add to the secrets, so they can change even if the options are constant.
   std::shared_ptr<Secrets> secrets = std::make_shared<Secrets>();
 

@@ -56,12 +56,6 @@ void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap) {
   }
 }
 
-scenario::Problem ansi_warning(std::uint32_t line) {
-  return {{line, 1},
-          "This line is not UTF-8, so it is read as Windows-1252.",
-          "Save the file as UTF-8 if names look wrong."};
-}
-
 std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dry_run) {
   std::vector<scenario::Problem> problems;
   for (const SetupStep& step : file.steps) {
@@ -88,7 +82,6 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
   const scenario::DecodedText decoded = scenario::decode_text(bytes);
   if (decoded.problem) return {std::nullopt, {*decoded.problem}};
   ClusterFile file;
-  if (decoded.first_ansi_line != 0) file.warnings.push_back(ansi_warning(decoded.first_ansi_line));
   std::vector<scenario::Problem> problems =
       read_steps(decoded.text, node_memory_bytes, profile, file);
   if (!problems.empty()) return {std::nullopt, std::move(problems)};

@@ -83,8 +83,6 @@ ClusterReading read_cluster_file(std::string_view bytes, std::uint64_t node_memo
 void add_layout(const ClusterFile& file, pb::Bootstrap& bootstrap);
 // Applies the file's steps in a dry run, and returns a problem for each step that is rejected.
 std::vector<scenario::Problem> perform_steps(const ClusterFile& file, DryRun& dry_run);
-// The warning for a file that was read as Windows-1252 from this line on.
-scenario::Problem ansi_warning(std::uint32_t line);
 
 // Writes every node as Up. A VM that is waiting for free memory, or was left Failed, is written as
 // off.

@@ -7,7 +7,6 @@
 
 #include "tools/backend/cluster_file/csv_inventory.h"
 #include "tools/backend/cluster_file/csv_table.h"
-#include "tools/base/file_text.h"
 
 namespace failsim::whatif {
 namespace {
@@ -61,16 +60,13 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                    ""}));
       continue;
     }
-    const scenario::DecodedText decoded = scenario::decode_text(file.bytes);
+    const scenario::DecodedText decoded = scenario::decode_text(file.bytes, options.encoding);
     const bool is_yaml = decoded.text.find("failsim-cluster:") != std::string::npos;
     std::optional<CsvTable> table =
         is_yaml ? std::nullopt : CsvTable::open(decoded.text, choices.value());
     const auto problem = is_yaml || decoded.problem ? decoded.problem : unknown_table(decoded.text);
     if (table) {
       tables.emplace_back(file.path, std::move(*table));
-      if (decoded.first_ansi_line != 0) {
-        input.warnings.push_back(line_of(ansi_warning(decoded.first_ansi_line)));
-      }
     } else if (problem) {
       input.problems.push_back(line_of(*problem));
     } else if (files.size() > 1) {
@@ -78,7 +74,7 @@ ClusterInput read_cluster_input(const std::vector<InputFile>& files,
                                         "This is not a CSV file of VMs or nodes.",
                                         "A cluster file cannot be combined with other files."}));
     } else {
-      take_reading(read_cluster_file(file.bytes, node_memory_bytes, options.profile), input,
+      take_reading(read_cluster_file(decoded.text, node_memory_bytes, options.profile), input,
                    line_of);
     }
   }

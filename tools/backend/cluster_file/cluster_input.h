@@ -9,6 +9,7 @@
 
 #include "cluster/base/units.h"
 #include "tools/backend/cluster_file/cluster_file.h"
+#include "tools/base/file_text.h"
 
 namespace failsim::whatif {
 
@@ -40,6 +41,7 @@ struct InventoryOptions {
   ProfileChoice profile = {};
   bool has_witness = false;
   std::vector<std::string> columns = {};  // the values of --column
+  scenario::Encoding encoding = {};
 };
 
 // `node_memory_bytes` is the memory of the nodes for which the files give none, or 0.

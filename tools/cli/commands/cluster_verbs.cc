@@ -154,6 +154,7 @@ int up_with_services(Context& context, const Arguments& typed) {
 }
 
 int up(Context& context, const Arguments& arguments) {
+  if (!arguments.given("--import")) refuse_encoding_option(arguments);
   if (arguments.given("--service")) return up_with_services(context, arguments);
   if (arguments.given("--import")) return up_from_file(context, arguments);
   refuse_column_option(arguments);

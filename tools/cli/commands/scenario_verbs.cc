@@ -76,6 +76,7 @@ std::vector<std::string> files_of(const Arguments& arguments) {
 scenario::Import import_of(const Arguments& arguments) {
   if (!arguments.given("--import")) {
     refuse_column_option(arguments);
+    refuse_encoding_option(arguments);
     if (!arguments.given("--node-memory")) return {};
     fail_usage("--node-memory works only with --import.",
                "Use the key node-memory in the scenario.");
@@ -311,7 +312,7 @@ std::vector<Verb> scenario_verbs() {
        "each scenario runs twice",
        {paths,
         option("--on", "BACKEND", "Where to run: virtual (simulation) or processes", "virtual"),
-imports, column_option(), node_memory,
+        imports, column_option(), encoding_option(), node_memory,
         option("--jobs", "COUNT", "The number of scenarios to run in parallel", "1"),
         option("--timeout", "DURATION", "The wall-clock time limit for each scenario", "10m"),
         optional_option("--report", "DIR",
@@ -329,7 +330,7 @@ imports, column_option(), node_memory,
        run},
       {"scenario lint",
        "Check scenarios for errors without running them",
-       {paths, imports, column_option(), node_memory},
+       {paths, imports, column_option(), encoding_option(), node_memory},
        "  failsim scenario lint tests/scenarios\n",
        lint},
       {"scenario list",

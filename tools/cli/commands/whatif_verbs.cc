@@ -75,6 +75,7 @@ whatif::Subject cluster_asked_about(Context& context, const Arguments& arguments
             std::move(input.ignored_columns)};
   }
   refuse_column_option(arguments);
+  refuse_encoding_option(arguments);
   if (arguments.given("--node-memory")) {
     fail_usage("--node-memory needs a file.", "Use --change \"node/NAME memory SIZE\" instead.");
   }
@@ -175,7 +176,7 @@ std::vector<Verb> whatif_verbs() {
                             "`Get-ClusterNode` and "
                             "`Get-VMHost`, or - for standard input (default: the running cluster)"),
         option("--node-memory", "SIZE", "The memory of the nodes for which the files give none"),
-        column_option(), realistic_option(), s2d_option(),
+        column_option(), encoding_option(), realistic_option(), s2d_option(),
         option(
             "--profile", "RELEASE",
             "Use this profile instead of the cluster's. A file that names none has the newest: " +

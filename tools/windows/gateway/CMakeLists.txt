@@ -43,7 +43,7 @@ add_library(remote STATIC
   wsman/xpress.cc)
 target_link_libraries(remote
   PUBLIC cluster_client model storage project_options
-  PRIVATE dashboard launcher EXPAT::EXPAT OpenSSL::Crypto ${GSSAPI})
+  PRIVATE dashboard launcher yaml_files EXPAT::EXPAT OpenSSL::Crypto ${GSSAPI})
 
 add_executable(failsim-remote main.cc)
 target_link_libraries(failsim-remote PRIVATE remote launcher)

@@ -80,9 +80,8 @@ TEST(ClusterFile, IsTheSameHoweverItWasSaved) {
       replaced(replaced(replaced(text, "memory", "Memory"), "owner: HV", "OWNER: hv"),
                "state: paused", "State: Paused");
   for (const std::string& saved :
-       {of_windows, little, little.substr(2), big, shouted, replaced(text, "\n", "\r"),
-        replaced(text, "\n", "  \n\n"), replaced(text, "ä", "\xE4"),
-        replaced(text, "[HV01, HV02]", "[HV01,\xC2\xA0HV02]"),
+       {of_windows, little, big, shouted, replaced(text, "\n", "\r"),
+        replaced(text, "\n", "  \n\n"), replaced(text, "[HV01, HV02]", "[HV01,\xC2\xA0HV02]"),
         "Ours:\n```yaml\n" + text + "```\n"}) {
     EXPECT_EQ(written_again(saved), text);
   }
@@ -196,7 +195,7 @@ TEST(ClusterFile, TellsWhatIsWrongAndWhere) {
       {"[HV01, HV02]", "[HV01]", "VM 'web' is on HV02"},
       {"  old:", "  WEB:", "f:44:3: \"web\" is given twice; keys are not case-sensitive."},
       {"  old:", "  \xC3\xA9: {}\n  e\xCC\x81:", "their Unicode form (NFC or NFD) is ignored."},
-      {"ä", "\x81", "f:17:1: This line is not UTF-8, UTF-16 or Windows-1252. Save it as UTF-8."},
+      {"ä", "\xE4", "f:17:1: This line is not valid UTF-8. Save the file as UTF-8."},
       {"16GiB", "16",
        "f:36:5: memory: \"16\" has no unit, so it would mean bytes. Did you mean 16GiB"},
       {"16GiB", "1,500 GB", "is ambiguous: the comma may separate thousands or decimals."},

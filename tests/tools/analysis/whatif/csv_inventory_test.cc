@@ -54,7 +54,7 @@ TEST(CsvInventory, IsTheSameHoweverItWasSaved) {
   const std::string text = csv_of_get_vm();
   const std::string of_version_7 = text.substr(text.find('\n') + 1);
   const std::string plain = replaced(of_version_7, "\"Front end,\n\"\"do not stop\"\"\"", "\"\"");
-  std::string german = replaced(replaced(replaced(plain, "\"", ""), ",", ";"), "ü", "\xFC");
+  std::string german = replaced(replaced(plain, "\"", ""), ",", ";");
   german = replaced(replaced(german, "True", "WAHR"), "False", "FALSCH");
   german = replaced(german, "137438953472", "1,37439E+11");
   const std::string in_one_column =
@@ -66,6 +66,24 @@ TEST(CsvInventory, IsTheSameHoweverItWasSaved) {
         "sep=;\n" + german, "Our VMs;;\n;;\n" + german + ";;;\n", in_one_column,
         text + text.substr(0, text.find("\"web\""))}) {
     EXPECT_EQ(inventory_of({{"f", saved}}), kInventory) << saved;
+  }
+}
+
+TEST(CsvInventory, IsReadInTheEncodingThatIsNamed) {
+  const std::vector<std::array<std::string, 3>> names = {
+      {"windows-1252", "B\xFCro", "Büro"},
+      {"windows-1251", "\xC1\xE0\xE7\xE0", "База"},
+      {"shift_jis", "\x95\x5C\x8E\xA6", "表示"}};
+  for (const auto& [encoding, bytes, name] : names) {
+    const InputFile file{
+        "f", "Name,Host,MemoryGB,Path\r\n" + bytes + ",A,1,C:\\ClusterStorage\\Gold\r\n"};
+    const ClusterInput input = read_cluster_input({file}, 64 * kGibibyte, {.encoding = encoding});
+    ASSERT_EQ(joined_lines(input.problems), "");
+    const std::string text = to_cluster_file(input.cluster->state, input.cluster->names);
+    EXPECT_NE(text.find("\"" + name + "\": {owner: A, memory: 1GiB}"), text.npos) << text;
+    EXPECT_NE(text.find("first-volume: Gold"), text.npos) << text;
+    EXPECT_EQ(inventory_of({file}),
+              "f:2:1: This line is not valid UTF-8. Save the file as UTF-8.\n");
   }
 }
 

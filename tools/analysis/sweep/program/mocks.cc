@@ -16,7 +16,9 @@
 #include "tools/analysis/sweep/replay/fingerprint.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/script_programs.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
+#include "tools/base/file_text.h"
 #include "tools/base/files.h"
 #include "tools/base/json.h"
 
@@ -92,8 +94,15 @@ std::set<std::string> module_versions(const Options& options) {
   return versions;
 }
 
+std::string read_script(const fs::path& file, const std::string& encoding) {
+  scenario::DecodedText decoded = scenario::decode_script(read_file(file).value_or(""), encoding);
+  if (decoded.problem)
+    fail_usage(scenario::to_line(as_one_line(file.string()), *decoded.problem), "");
+  return std::move(decoded.text);
+}
+
 // The sandbox sees only the copy of the mocks, so the files that they name are copied, too.
-void copy_neighbours(const Mocks& mocks, const fs::path& folder) {
+void copy_neighbours(const Mocks& mocks, const std::string& encoding, const fs::path& folder) {
   const std::string text = failsim::folded(mocks.text);
   if (text.find("$psscriptroot") == std::string::npos) return;
   const fs::path source = fs::absolute(mocks.file).parent_path();
@@ -108,13 +117,15 @@ void copy_neighbours(const Mocks& mocks, const fs::path& folder) {
     if (relative.empty() || *relative.begin() == ".." || !fs::is_regular_file(source / relative))
       continue;
     make_directories((folder / relative).parent_path());
-    replace_file(folder / relative, read_file(source / relative).value_or(""));
+    replace_file(folder / relative, scenario::is_script_name(name)
+                                        ? read_script(source / relative, encoding)
+                                        : read_file(source / relative).value_or(""));
   }
 }
 
 }  // namespace
 
-Mocks read_mocks(const fs::path& file) {
+Mocks read_mocks(const fs::path& file, const std::string& encoding) {
   const std::string name = "The mocks file \"" + as_one_line(file.string()) + "\"";
   check_readable_file(name, file);
   put_script_programs_on_path();
@@ -122,9 +133,12 @@ Mocks read_mocks(const fs::path& file) {
   if (!powershell) fail(powershell.error());
   const Result<fs::path> modules = powershell_modules();
   if (!modules) fail(modules.error());
+  const fs::path copy = fs::temp_directory_path() / ("failsim-mocks-" + random_hex(8));
+  const DraftGuard remover(copy);
+  replace_file(copy, read_script(file, encoding));
   const ProgramEnd end =
       run_program({powershell.value().folder / "pwsh", "-NoProfile", "-NonInteractive", "-File",
-                   modules.value() / "FailsimRun/read_mocks.ps1", fs::absolute(file)},
+                   modules.value() / "FailsimRun/read_mocks.ps1", fs::absolute(copy)},
                   {}, kMocksCheckLimit);
   const std::optional<json::object> read = parse_object(end.output);
   if (end.exit != 0 || !read)
@@ -151,7 +165,7 @@ void prepare_powershells(const Options& options, const fs::path& scratch) {
   if (!mocks) return;
   const fs::path folder = scratch / "mocks";
   make_directories(folder / "programs");
-  copy_neighbours(*mocks, folder);
+  copy_neighbours(*mocks, options.encoding, folder);
   replace_file(folder / "mocks.ps1", mocks->text);
   replace_file(folder / "mocks.source", fs::absolute(mocks->file).string());
   // Only a file has an exit code, and sets $? by it.

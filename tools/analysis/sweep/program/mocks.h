@@ -10,7 +10,7 @@
 namespace failsim::cli::sweep {
 
 // Parses the file without running it. Throws a usage error that says what is wrong with it.
-Mocks read_mocks(const fs::path& file);
+Mocks read_mocks(const fs::path& file, const std::string& encoding);
 
 // Sets the variables that make every PowerShell below this process record missing commands and
 // load the mocks. The files for that are written into `scratch`.

@@ -16,6 +16,7 @@ json::object worker_settings(const Options& options, const fs::path& folder, boo
   return {{"directory", folder.string()},
           {"file", fs::canonical(script.file).string()},
           {"arguments", json::array(script.arguments.begin(), script.arguments.end())},
+          {"encoding", options.encoding},
           {"run_on", script.run_on},
           {"memory", script.sandbox_memory},
           {"reports", fs::weakly_canonical(fs::absolute(options.runs)).string()},

@@ -6,9 +6,9 @@
 #include <boost/algorithm/string/join.hpp>
 #include <unistd.h>
 
-#include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "tools/backend/client/registry.h"
+#include "tools/base/file_text.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -48,11 +48,6 @@ std::set<fs::path> files_beside_script(const Options& options) {
   return files;
 }
 
-bool is_powershell_code(std::string_view file) {
-  const std::string name = failsim::folded(file);
-  return name.ends_with(".ps1") || name.ends_with(".psm1") || name.ends_with(".psd1");
-}
-
 }  // namespace
 
 std::set<fs::path> input_files(const Options& options) {
@@ -86,13 +81,14 @@ std::optional<std::string> what_has_changed(const json::object& recorded, const 
   const json::object& before = recorded.at("files").as_object();
   const json::object& after = now.at("files").as_object();
   for (const auto& [file, digest] : before) {
-    if (digest.is_null() && !is_powershell_code(file)) continue;
+    if (digest.is_null() && !scenario::is_script_name(file)) continue;
     if (!after.contains(file)) return std::string(file) + " is gone";
     if (after.at(file) != digest) return std::string(file) + " has changed";
   }
   // Other new files are usually logs and results.
   for (const auto& [file, digest] : after) {
-    if (is_powershell_code(file) && !before.contains(file)) return std::string(file) + " is new";
+    if (scenario::is_script_name(file) && !before.contains(file))
+      return std::string(file) + " is new";
   }
   return std::nullopt;
 }

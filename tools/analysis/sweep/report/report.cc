@@ -175,7 +175,7 @@ void add_program_fields(const Trial& trial, json::object& row) {
 Report::Report(const Options& options)
     : options_(options),
       folder_(new_report_folder(options.runs)),
-      sources_(source_folders(options)),
+      sources_(source_folders(options), options.script ? options.encoding : "UTF-8"),
       baseline_(baseline_json({})) {}
 
 std::string Report::write(const std::string& name, const std::string& content) const {

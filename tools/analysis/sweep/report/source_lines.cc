@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/algorithm/string/split.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <unistd.h>
 
 #include "cluster/base/unicode.h"
+#include "tools/base/file_text.h"
 
 namespace failsim::cli::sweep {
 namespace {
@@ -24,35 +26,20 @@ bool may_be_quoted(const fs::path& file, const fs::path& folder) {
          fs::file_size(real, absent) <= kLargestQuotedScript && ::access(real.c_str(), R_OK) == 0;
 }
 
-// Windows editors write a byte order mark, and some write UTF-16. Only its ASCII is kept.
-std::string decoded_script(const std::string& bytes) {
-  if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
-  const std::size_t low = bytes.starts_with("\xFE\xFF") ? 1 : 0;
-  if (low == 0 && !bytes.starts_with("\xFF\xFE")) return bytes;
-  std::string text;
-  for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
-    const bool is_ascii = bytes[at + 1 - low] == 0 && (bytes[at + low] & 0x80) == 0;
-    text += is_ascii ? bytes[at + low] : '?';
-  }
-  return text;
-}
-
-std::vector<std::string> script_lines(const std::string& text) {
-  std::vector<std::string> lines(1);
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '\r' && text[at + 1] == '\n') continue;
-    if (text[at] == '\r' || text[at] == '\n') {
-      lines.emplace_back();
-    } else {
-      lines.back() += text[at] == '\t' ? ' ' : text[at];
-    }
-  }
+// The scripts of a command are not checked before the run, so they may be invalid.
+std::vector<std::string> script_lines(const std::string& bytes, const std::string& encoding) {
+  const scenario::DecodedText decoded = scenario::decode_text(bytes, encoding);
+  std::string text = decoded.problem ? bytes : decoded.text;
+  std::ranges::replace(text, '\t', ' ');
+  std::vector<std::string> lines;
+  boost::split(lines, text, [](char c) { return c == '\n'; });
   return lines;
 }
 
 }  // namespace
 
-SourceLines::SourceLines(std::vector<fs::path> folders) : folders_(std::move(folders)) {
+SourceLines::SourceLines(std::vector<fs::path> folders, std::string encoding)
+    : folders_(std::move(folders)), encoding_(std::move(encoding)) {
   for (fs::path& folder : folders_) folder = fs::weakly_canonical(fs::absolute(folder));
 }
 
@@ -65,7 +52,7 @@ SourceLines::Script SourceLines::load(const std::string& script) const {
       const fs::path file = folder / suffix;
       if (!may_be_quoted(file, folder)) continue;
       return {file.lexically_relative(folder).string(),
-              script_lines(decoded_script(read_file(file).value_or("")))};
+              script_lines(read_file(file).value_or(""), encoding_)};
     }
     const std::size_t slash = suffix.find('/');
     if (slash == std::string::npos) return {suffix, {}};

@@ -15,7 +15,7 @@ namespace failsim::cli::sweep {
 // read, and a script cannot make the report quote a file from outside its sandbox.
 class SourceLines {
  public:
-  explicit SourceLines(std::vector<fs::path> folders);
+  SourceLines(std::vector<fs::path> folders, std::string encoding);
 
   // Returns {script, line, cmdlet, source}, or null if the origin is empty. `source` is empty if
   // the line is not found. Several threads may call this at once.
@@ -29,6 +29,7 @@ class SourceLines {
   Script load(const std::string& script) const;
 
   std::vector<fs::path> folders_;
+  std::string encoding_;
   mutable std::mutex mutex_;
   mutable std::map<std::string, Script> scripts_;
 };

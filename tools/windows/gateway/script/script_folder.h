@@ -11,7 +11,9 @@ inline constexpr const char* kScriptFolder = "Scripts";
 inline constexpr TreeLimits kScriptFolderLimits = {64 * kMebibyte, 5000};
 
 // Leaves out .git, the directories of clusters, and the reports of earlier sweeps, as well as the
-// folder `reports`. Scripts in Windows' ANSI code page are converted to UTF-8.
-FileTree read_script_folder(const cli::fs::path& folder, const cli::fs::path& reports);
+// folder `reports`. Scripts without a byte order mark are converted from `encoding` to UTF-8, and
+// an invalid one is a usage error.
+FileTree read_script_folder(const cli::fs::path& folder, const cli::fs::path& reports,
+                            const std::string& encoding);
 
 }  // namespace failsim::remote

@@ -56,7 +56,7 @@ class ScriptServer {
       : settings_(std::move(settings)),
         directory_(setting("directory")),
         file_(setting("file")),
-        folder_(read_script_folder(file_.parent_path(), setting("reports"))) {
+        folder_(read_script_folder(file_.parent_path(), setting("reports"), setting("encoding"))) {
     Result<Sandbox> prepared = Sandbox::prepare(directory_, {account_, account_of(Role::kOperate)},
                                                 settings_.at("memory").to_number<std::uint64_t>());
     if (!prepared) cli::fail(prepared.error());

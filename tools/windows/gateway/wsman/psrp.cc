@@ -1,5 +1,7 @@
 #include "tools/windows/gateway/wsman/psrp.h"
 
+#include <boost/endian/conversion.hpp>
+
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/xml.h"
 
@@ -13,12 +15,6 @@ constexpr int kFirstFragment = 1;
 constexpr int kLastFragment = 2;
 // A message has its type, in little-endian, after four bytes: MS-PSRP 2.2.1.
 constexpr std::string_view kPipelineStateType{"\x06\x10\x04\x00", 4};
-
-std::uint64_t big_endian(std::string_view bytes) {
-  std::uint64_t number = 0;
-  for (const char byte : bytes) number = number << 8 | static_cast<unsigned char>(byte);
-  return number;
-}
 
 bool ends_pipeline(std::string_view message) {
   if (message.size() < 8 || message.substr(4, 4) != kPipelineStateType) return false;
@@ -50,9 +46,10 @@ std::optional<Packet> parse_packet(std::string_view line) {
 
 void PipelineOutput::take(std::string_view fragments) {
   while (fragments.size() >= kFragmentHeaderBytes) {
-    const std::uint64_t object = big_endian(fragments.substr(0, 8));
-    const int flags = static_cast<unsigned char>(fragments[kFragmentFlagsAt]);
-    const std::uint64_t length = big_endian(fragments.substr(kFragmentFlagsAt + 1, 4));
+    const auto* const header = reinterpret_cast<const unsigned char*>(fragments.data());
+    const std::uint64_t object = boost::endian::load_big_u64(header);
+    const int flags = header[kFragmentFlagsAt];
+    const std::uint64_t length = boost::endian::load_big_u32(header + kFragmentFlagsAt + 1);
     fragments.remove_prefix(kFragmentHeaderBytes);
     if (length > fragments.size()) return;
     if ((flags & kFirstFragment) != 0 && ends_pipeline(fragments.substr(0, length))) {

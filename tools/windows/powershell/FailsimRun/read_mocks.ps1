@@ -1,5 +1,5 @@
-# Parses the file of --mocks without running it. Prints { text, functions, programs, modules }, or { error } with the
-# rest of a sentence about the file.
+# Parses a decoded copy of the file of --mocks without running it. Prints { text, functions, programs, modules }, or
+# { error } with the rest of a sentence about the file.
 using namespace System.Management.Automation.Language
 param([string] $Path)
 Set-StrictMode -Version 3
@@ -11,13 +11,7 @@ function Exit-WithResult([hashtable] $Result) {
     exit
 }
 
-# A byte order mark decides. Otherwise, the file is in UTF-8 or else in Windows-1252, like a script.
-try { $text = [IO.File]::ReadAllText($Path, [Text.UTF8Encoding]::new($false, $true)) }
-catch [Text.DecoderFallbackException] { $text = [IO.File]::ReadAllText($Path, [Text.Encoding]::GetEncoding(1252)) }
-if ($text.Contains([char] 0)) {
-    Exit-WithResult @{ error = 'is not text, or is in UTF-16 without a byte order mark. Save it as UTF-8.' }
-}
-
+$text = [IO.File]::ReadAllText($Path)
 $errors = $null
 $tree = [Parser]::ParseInput($text, [ref] $null, [ref] $errors)
 foreach ($one in $errors) {
