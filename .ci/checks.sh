@@ -116,7 +116,10 @@ part_bench() {
 
 releases=(1bf982ad 216707d4)
 build_for_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/build-release" "$release"; done; }
-part_upgrade() { for release in "${releases[@]}"; do "$root/tests/shipped/upgrade" "$release"; done; }
+part_upgrade() {
+  for release in "${releases[@]}"; do "$root/tests/shipped/upgrade" "$release"; done
+  "$root/tests/shipped/upgrade-steps"
+}
 
 part_ansible() { "$root/tests/shipped/ansible"; }
 
