@@ -8,6 +8,7 @@
 #include <string>
 #include <thread>
 
+#include <boost/algorithm/string/trim.hpp>
 #include <poll.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -28,10 +29,10 @@ namespace {
 #define SYS_pidfd_send_signal 424
 #endif
 
-std::string boot_id() {
-  std::string text = read_file("/proc/sys/kernel/random/boot_id").value_or("");
-  while (!text.empty() && text.back() == '\n') text.pop_back();
-  return text;
+const std::string& boot_id() {
+  static const std::string id =
+      boost::trim_copy(read_file("/proc/sys/kernel/random/boot_id").value_or(""));
+  return id;
 }
 
 std::uint64_t own_pid_namespace() {

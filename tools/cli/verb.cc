@@ -172,9 +172,10 @@ int for_each_of(Context& context, const std::string& verb, const Arguments& argu
     if (status == 0) status = exit;
   };
   std::vector<Finish> begun;
+  const Arguments others = arguments.with(name, "");  // Each copy is without the many values.
   for (const std::string& value : values) {
     attempt([&] {
-      begun.push_back(begin(arguments.with(name, value)));
+      begun.push_back(begin(others.with(name, value)));
       return 0;
     });
   }

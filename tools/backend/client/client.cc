@@ -1,6 +1,7 @@
 #include "tools/backend/client/client.h"
 
 #include <algorithm>
+#include <limits>
 
 #include <boost/json/serialize.hpp>
 
@@ -37,6 +38,29 @@ Failure failure_of(const HttpAnswer& answer) {
 std::string asked_again(const std::string& request_id) {
   return "Repeat the command with --request-id " + request_id +
          " to retry it; the cluster performs it only once.";
+}
+
+bool is_frozen(const RunningProcesses& running, NodeId node) {
+  const RunningChild* const child = running.find(node_name(node));
+  if (child == nullptr) return false;
+  return child->process == running.supervisor ? child->is_frozen : is_stopped(child->process);
+}
+
+// Removes the node that is to be asked next. A frozen node would take the request and never answer,
+// and one without its Cluster service answers from a copy that is out of date. This runs for each
+// request, so it looks at no process after the first node that has neither flaw.
+NodeId take_fittest(std::vector<NodeId>& nodes, const RunningProcesses& running) {
+  auto fittest = nodes.begin();
+  int least = std::numeric_limits<int>::max();
+  for (auto node = nodes.begin(); node != nodes.end() && least > 0; ++node) {
+    const bool is_stale = running.computers.contains(*node) && !running.computers.at(*node).service;
+    const int flaws = (is_frozen(running, *node) ? 2 : 0) + (is_stale ? 1 : 0);
+    if (flaws < least) fittest = node;
+    least = std::min(least, flaws);
+  }
+  const NodeId taken = *fittest;
+  nodes.erase(fittest);
+  return taken;
 }
 
 }  // namespace
@@ -134,8 +158,7 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
     Round round;
     round.deadline = deadline;
     round.wait = wait;
-    // Its addresses may be those of the cluster that its directory was copied from.
-    if (directory_.supervised()) ask_every_node(request, round);
+    ask_every_node(request, round);
     if (round.answer) return std::move(*round.answer);
     if (round.pending) throw *round.pending;
     if (round.election) election = round.election;
@@ -169,32 +192,23 @@ json::value Client::call(HttpRequest request, Milliseconds wait) {
   fail(silence);
 }
 
-// The one that answered last, then the others in turn; a stopped process would take the request and
-// never answer, so those are the last to be asked.
+// The one that answered last comes first, and then the others in turn.
 std::vector<std::uint32_t> Client::nodes_to_ask() const {
   std::vector<std::uint32_t> nodes = directory_.nodes();
   std::rotate(nodes.begin(), std::lower_bound(nodes.begin(), nodes.end(), preferred_), nodes.end());
-  const RunningProcesses running = directory_.processes().value_or(RunningProcesses());
-  // A node without its Cluster service answers from a copy that is out of date.
-  std::ranges::stable_partition(nodes, [&running](NodeId node) {
-    return !running.computers.contains(node) || running.computers.at(node).service;
-  });
-  std::stable_partition(nodes.begin(), nodes.end(), [&](std::uint32_t node) {
-    const auto process = process_among(directory_, running, node_name(node));
-    return !process || !is_stopped(*process);
-  });
   return nodes;
 }
 
 void Client::ask_every_node(HttpRequest& request, Round& round) {
-  for (const std::uint32_t node : nodes_to_ask()) {
+  // Without a supervisor, its addresses may be those of the cluster that it was copied from.
+  const std::optional<RunningProcesses> running = directory_.supervised();
+  if (!running) return;
+  for (std::vector<std::uint32_t> nodes = nodes_to_ask(); !nodes.empty();) {
+    const std::uint32_t node = take_fittest(nodes, *running);
     const auto left = duration_cast<milliseconds>(round.deadline - clock_.now());
     if (round.any_connected && left.count() <= 0) return;
     // A frozen node could only delay the answer that there is no quorum.
-    if (round.no_quorum && request.method == "GET") {
-      const auto process = process_of_node(directory_, node_name(node));
-      if (process && is_stopped(*process)) continue;
-    }
+    if (round.no_quorum && request.method == "GET" && is_frozen(*running, node)) continue;
     request.address = description_.node_address(node);
     const milliseconds most = round.pending ? kSecondOpinion : kAttemptLimit + round.wait;
     request.timeout = std::max(milliseconds(1), std::min(most, left));
