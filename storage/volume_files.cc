@@ -15,7 +15,7 @@
 namespace failsim {
 namespace {
 
-constexpr std::size_t kOpenFilesMax = 128;
+constexpr std::size_t kOpenFilesMax = 256;
 constexpr std::uint64_t kRedoLogBytesMax = std::uint64_t{16} << 20;
 constexpr std::uint64_t kJournalBytesMax = std::uint64_t{4} << 20;
 constexpr std::size_t kRecordsKept = 10'000;  // of a journal that is shortened
@@ -257,7 +257,8 @@ std::optional<Error> VolumeFiles::sync() {
     if (auto error = empty_redo_log()) return error;
     if (auto error = shorten_journals()) return error;
   }
-  if (writable_.size() > kOpenFilesMax) writable_.clear();
+  // Guests write in turn, so the least recently used file would be the next one that is needed.
+  while (writable_.size() > kOpenFilesMax) writable_.erase(writable_.begin());
   return std::nullopt;
 }
 
