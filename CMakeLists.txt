@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(failsim VERSION 0.6.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
+project(failsim VERSION 1.0.0 DESCRIPTION "A failover cluster you can break" LANGUAGES CXX C)
 
 include(cmake/options.cmake)
 include(cmake/hardening.cmake)

@@ -4,4 +4,4 @@ from .errors import ApiError, CommandError
 from .guest import Guest
 
 __all__ = ["ApiError", "Backend", "Cluster", "CommandError", "Fault", "Guest"]
-__version__ = "0.6.0"
+__version__ = "1.0.0"
