@@ -2,6 +2,7 @@
 // seed, a reset, scripted answers, and what remote clients have missed.
 #include <chrono>
 
+#include "cluster/apply/apply.h"
 #include "tests/e2e/running_cluster.h"
 #include "tools/backend/birth.h"
 
@@ -54,6 +55,16 @@ TEST_F(AsFixture, TheSameSeedGivesTheSameIdentifiersAndOtherSecrets) {
   object("down");
   up("--fresh --seed 8");
   EXPECT_NE(new_id(), id);
+}
+
+TEST_F(AsFixture, OneCommandActsOnMoreVmsThanTheClusterKeepsTasks) {
+  object("up --detach --on virtual -n 1");
+  std::string command = "vm create --modelled";
+  for (std::size_t number = 0; number < kTasksKept + 10; ++number)
+    command += " vm" + std::to_string(number);
+  const Outcome created = run_text(command);
+  EXPECT_EQ(created.exit, 0) << created.err;
+  EXPECT_EQ(array("vm list").size(), kTasksKept + 10);
 }
 
 // The faults end just before and just after the leader declares the interface Failed.

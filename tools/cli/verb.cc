@@ -1,7 +1,9 @@
 #include "tools/cli/verb.h"
 
+#include <deque>
 #include <limits>
 
+#include "cluster/apply/apply.h"
 #include "cluster/base/units.h"
 #include "cluster/request/commands.h"
 #include "node/base/past_time.h"
@@ -171,13 +173,16 @@ int for_each_of(Context& context, const std::string& verb, const Arguments& argu
     }
     if (status == 0) status = exit;
   };
-  std::vector<Finish> begun;
+  // The cluster discards old tasks, so each result must be read before too many others have ended.
+  constexpr std::size_t kMostBegun = kTasksKept / 4;
+  std::deque<Finish> begun;
   const Arguments others = arguments.with(name, "");  // Each copy is without the many values.
   for (const std::string& value : values) {
     attempt([&] {
       begun.push_back(begin(others.with(name, value)));
       return 0;
     });
+    for (; begun.size() > kMostBegun; begun.pop_front()) attempt(begun.front());
   }
   for (const Finish& finish : begun) attempt(finish);
   return status;
