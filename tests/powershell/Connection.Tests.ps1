@@ -90,3 +90,32 @@ Describe 'A cluster whose nodes have their own names' {
         (Add-ClusterNode Hv03).Name | Should -BeExactly 'Hv03'
     }
 }
+
+# From ten objects on, properties are read from lists, and a list that has not changed is not parsed again.
+Describe 'A script that goes through many objects' {
+    BeforeAll {
+        $env:FAILSIM_CLUSTER = 'many'
+        $names = 10..39 | ForEach-Object { "vm$_" }
+        failsim --output json up --on virtual --detach | Out-Null
+        $null = Invoke-Failsim vm create @names --modelled --memory 16MiB --owner node-1
+    }
+    AfterAll {
+        Invoke-Failsim down --purge
+        $env:FAILSIM_CLUSTER = 'lab'
+    }
+
+    It 'sees what another client changes, renames and deletes' {
+        $vms, $groups = (Get-VM), (Get-ClusterGroup vm*)
+        "$($vms.Notes)$($vms.State -ne 'Off')$($groups.State -ne 'Offline')".Trim() | Should -BeExactly ''
+        $null = Invoke-Failsim vm set vm35 --notes changed
+        $null = Invoke-Failsim vm start vm36
+        $null = Invoke-Failsim vm delete vm37
+        $null = Invoke-Failsim vm rename vm38 --to renamed
+        $null = Invoke-Failsim vm start renamed
+        Wait-Until { "$($vms.Where({ $_.Notes }))" -eq 'vm35' }
+        Wait-Until { "$($vms.Where({ $_.State -eq 'Running' }))" -eq 'vm36 renamed' }
+        Wait-Until { "$($groups.Where({ $_.State -eq 'Online' }))" -eq 'vm36' }
+        $vms.State -eq 'Off' | Should -HaveCount 28
+        (Get-VM).Name | Should -Be (, 'renamed' + ($names -notmatch '37|38'))
+    }
+}

@@ -14,7 +14,8 @@ function Get-VM {
         [Parameter(ValueFromPipeline)] [ValidateNotNull()] [psobject[]] $ClusterObject, [pscredential[]] $Credential)
     process {
         if ($ClusterObject -and $ClusterObject[0] -is [guid]) { $Id, $ClusterObject = $ClusterObject[0], @() }
-        $vms = @(Invoke-OnHyperV $PSCmdlet VirtualMachine -From $ClusterObject).Where({ -not $Id -or $_.Id -eq $Id })
+        $vms = @(Invoke-OnHyperV $PSCmdlet VirtualMachine -From $ClusterObject)
+        if ($Id) { $vms = $vms.Where({ $_.Id -eq $Id }) }
         if ($Id -and -not $vms) { Write-Refusal $PSCmdlet (New-MissingIdRefusal $Id) $Id }
         $vms
     }

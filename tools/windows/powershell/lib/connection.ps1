@@ -61,6 +61,7 @@ function New-Connection([Net.Http.HttpClient] $Http) {
         WithoutService = @()            # Test-Formed lists the computers that are on, but whose service is stopped.
         Model     = $null               # of Get-ModelProperty
         VmObjects = @{}                 # GUID -> a weak table of the objects of that VM
+        Parsed    = @{}                 # of Invoke-Api -Reuse
         Starts    = $null               # of Read-StartTime
         Compiled  = @{}                 # New-Member keeps here what does not depend on the cluster's state.
     }

@@ -38,18 +38,22 @@ function Invoke-AsHyperV([scriptblock] $Request) {
     }
 }
 
-# Returns the object of the class hardware for a VM, or for the VM of a part.
-function Get-Hardware([object] $Object) {
+# Returns the object of the class hardware for a VM, or for the VM of a part. If the caller needs only $Field, the
+# object may have no other field.
+function Get-Hardware([object] $Object, [string] $Field) {
     $origin = $Origins.GetOrCreateValue($Object)
     if ($origin['LastHardware']) { return $origin.LastHardware }
-    $key = "hardware/$($origin.Row.name)"
-    $kept = $origin.Connection.Cache[$key]  # as Get-Row does
-    $rows = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows :
-        (Read-Table $origin.Connection $key {
-            param([hashtable] $connection)
-            Invoke-Api $connection GET objects, hardware, $origin.Row.name
-        })
-    $rows[0]
+    $connection, $name = $origin.Connection, $origin.Row.name
+    $kept, $column = $connection.Cache["hardware/$name"], $connection.Cache["column $Field"]  # as Get-Row does
+    if ($kept -and [Environment]::TickCount64 -lt $kept.Until) { return $kept.Rows[0] }
+    $rows = if ($column -and [Environment]::TickCount64 -lt $column.Until) { $column.Used[$name] = $true; $column.Rows }
+    elseif ($Field -and (Test-Scan $connection "column $Field" $name)) {
+        Read-Table $connection "column $Field" {
+            Invoke-Api $connection GET objects, hardware -Query @{ select = "name,$Field" } -Reuse
+        }
+    }
+    ${rows}?[$name] ??
+        (Read-Table $connection "hardware/$name" { Invoke-Api $connection GET objects, hardware, $name })[0]
 }
 
 # Scripts delete the files of a VM after the VM, so its objects keep their last hardware.

@@ -37,7 +37,7 @@ Add-Kind $Clustering ClusterNode node {
 
 Add-Kind $Clustering ClusterGroup 'clustered role' {
     param([hashtable] $connection)
-    Invoke-Api $connection GET objects, group
+    Invoke-Api $connection GET objects, group -Reuse
 } -Row {
     param([hashtable] $connection, [string] $name)
     Read-Object $connection group $name
@@ -54,7 +54,7 @@ function Add-VmField([hashtable[]] $Resources) {
 
 Add-Kind $Clustering ClusterResource resource {
     param([hashtable] $connection)
-    Add-VmField (Invoke-Api $connection GET objects, resource)
+    Add-VmField (Invoke-Api $connection GET objects, resource -Reuse)
 } -Row {
     param([hashtable] $connection, [string] $name)
     Add-VmField (Read-Object $connection resource $name)
@@ -144,7 +144,7 @@ $OfVm = $OfHyperV + [ordered] @{
 
 Add-Kind $HyperV VirtualMachine 'virtual machine' {
     param([hashtable] $connection)
-    Invoke-Api $connection GET vms
+    Invoke-Api $connection GET vms -Reuse
 } -Row {
     param([hashtable] $connection, [string] $name)
     Read-Object $connection vm $name

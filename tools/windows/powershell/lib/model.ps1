@@ -43,7 +43,7 @@ function Get-ModelMember([hashtable] $Connection, [string] $KindName) {
     foreach ($found in Get-ModelProperty $Connection ($kind['Class'] ?? $KindName)) {
         $property = $found.Property
         $row = $kind['Parts'] ? '$Origins.GetOrCreateValue($this).Entry' :
-            $found.Class -eq 'hardware' ? '(Get-Hardware $this)' : '(Get-Row $this)'
+            $found.Class -eq 'hardware' ? "(Get-Hardware `$this '$($property.name)')" : '(Get-Row $this)'
         $texts = , (Format-Getter $property $Connection.Model $Types[$KindName].Namespace $row)
         if ($kind.Owner -and $property.stored) {
             $converted = $property.type -eq 'enumeration' ?

@@ -57,12 +57,15 @@ function Build-Member([hashtable] $Connection, [string] $KindName, [Collections.
 
 function Get-RowTable([hashtable] $Connection, [string] $Kind) { Read-Table $Connection "all $Kind" $Kinds[$Kind].Rows }
 
-# Returns the row with that name, or null. It reads no other rows if the kind allows that, so that the cost of one
-# object does not grow with the cluster.
+# Returns the row with that name, or null. Outside a scan, it reads no other rows if the kind allows that, so that the
+# cost of one object does not grow with the cluster.
 function Find-Row([hashtable] $Connection, [string] $Kind, [string] $Name) {
     $all, $readRow = $Connection.Cache["all $Kind"], $Kinds[$Kind].Row
-    if ($all -and [Environment]::TickCount64 -lt $all.Until) { return $all.Rows[$Name] }
-    if (-not $readRow) { return (Get-RowTable $Connection $Kind)[$Name] }
+    if ($all -and [Environment]::TickCount64 -lt $all.Until) {
+        $all.Used[$Name] = $true
+        return $all.Rows[$Name]
+    }
+    if (-not $readRow -or (Test-Scan $Connection "all $Kind" $Name)) { return (Get-RowTable $Connection $Kind)[$Name] }
     if ($Name) { (Read-Table $Connection "one $Kind $Name" { & $readRow $Connection $Name })[$Name] }
 }
 
@@ -76,29 +79,33 @@ function Get-ComputerMember([hashtable] $Connection, [string] $Name) {
     ($Connection.Members.computer = $partial).Members
 }
 
-# $Entry describes a part of the VM that $Row describes. With -AsComputer, a node is returned even without quorum.
-function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable] $Row, [hashtable] $Entry = @{},
+# Returns an object for each row. $Entry describes a part of the VM that the row describes. With -AsComputer, a node is
+# returned even without quorum.
+function New-ClusterObject([hashtable] $Connection, [string] $Kind, [hashtable[]] $Rows, [hashtable] $Entry = @{},
     [switch] $AsComputer) {
-    $members = $Connection.Members[$Kind] ?? ($AsComputer ? (Get-ComputerMember $Connection $Row.name) :
-        ($Connection.Members[$Kind] = New-Member $Connection $Kind $Row.name))
-    $object = $Types[$Kind]::new()
-    $NameField.SetValue($object, [string] ($Row['label'] ?? $Row.name))
-    $RenameField.SetValue($object, $Rename)
-    $properties = $object.PSObject.Properties
-    foreach ($member in $members) { $properties.Add($member, $true) }
-    foreach ($id in $Kinds[$Kind].Guids.GetEnumerator()) {
-        $guid = [Nullable[guid]] ($Entry.ContainsKey($id.Value) ? $Entry[$id.Value] : $Row[$id.Value])
-        $variable = [psvariable]::new($id.Key, $guid, 'ReadOnly')
-        $properties.Add([Management.Automation.PSVariableProperty]::new($variable), $true)
+    $type, $guids = $Types[$Kind], $Kinds[$Kind].Guids
+    foreach ($row in $Rows) {
+        $members = $Connection.Members[$Kind] ?? ($AsComputer ? (Get-ComputerMember $Connection $row.name) :
+            ($Connection.Members[$Kind] = New-Member $Connection $Kind $row.name))
+        $object = $type::new()
+        $NameField.SetValue($object, [string] ($row['label'] ?? $row.name))
+        $RenameField.SetValue($object, $Rename)
+        $properties = $object.PSObject.Properties
+        foreach ($member in $members) { $properties.Add($member, $true) }
+        foreach ($id in $guids.GetEnumerator()) {
+            $guid = [Nullable[guid]] ($Entry.ContainsKey($id.Value) ? $Entry[$id.Value] : $row[$id.Value])
+            $variable = [psvariable]::new($id.Key, $guid, 'ReadOnly')
+            $properties.Add([Management.Automation.PSVariableProperty]::new($variable), $true)
+        }
+        $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $row; Entry = $Entry })
+        if ($Kind -eq 'ClusterNode') { Add-NodeView $object $row }
+        if ($Kind -eq 'VirtualMachine') {
+            $Connection.VmObjects[$row.vm_id] ??= $Origins.GetType()::new()
+            $Connection.VmObjects[$row.vm_id].Add($object, $null)
+        }
+        # ConvertTo-Json sees the added properties only through this wrapper, which an assignment does not add.
+        [psobject] $object
     }
-    $Origins.Add($object, @{ Connection = $Connection; Kind = $Kind; Row = $Row; Entry = $Entry })
-    if ($Kind -eq 'ClusterNode') { Add-NodeView $object $Row }
-    if ($Kind -eq 'VirtualMachine') {
-        $Connection.VmObjects[$Row.vm_id] ??= $Origins.GetType()::new()
-        $Connection.VmObjects[$Row.vm_id].Add($object, $null)
-    }
-    # ConvertTo-Json sees the added properties only through this wrapper, which an assignment does not add.
-    [psobject] $object
 }
 
 # As on Windows, every object of a VM gets its new name at once.
@@ -130,9 +137,8 @@ function Get-ClusterObject([hashtable] $Connection, [string] $Kind, [string] $Fi
     if ($Kind -in 'ClusterGroup', 'ClusterResource', 'VirtualMachine') {
         [array]::Sort($keys, [StringComparer]::OrdinalIgnoreCase)
     }
-    foreach ($key in $keys) {
-        if (-not $Field -or $table[$key][$Field] -eq $Value) { New-ClusterObject $Connection $Kind $table[$key] }
-    }
+    $rows = foreach ($key in $keys) { if (-not $Field -or $table[$key][$Field] -eq $Value) { $table[$key] } }
+    New-ClusterObject $Connection $Kind $rows
 }
 
 # Returns the values that an object has now. As in remoting, an enumeration becomes its word. Cmdlets accept the copy
@@ -168,8 +174,11 @@ function Get-Origin([object] $Object) {
 function Get-Row([object] $Object) {
     $origin = $Origins.GetOrCreateValue($Object)
     $kept = $origin.Connection.Cache["all $($origin.Kind)"]
-    $row = $kept -and [Environment]::TickCount64 -lt $kept.Until ? $kept.Rows[$origin.Row.name] :
-        (Find-Row $origin.Connection $origin.Kind $origin.Row.name)
+    $row = if ($kept -and [Environment]::TickCount64 -lt $kept.Until) {
+        $kept.Used[$origin.Row.name] = $true
+        $kept.Rows[$origin.Row.name]
+    }
+    else { Find-Row $origin.Connection $origin.Kind $origin.Row.name }
     ($origin.Row = $row ?? (Find-RenamedRow $Object) ?? $origin.Row)
 }
 
@@ -186,7 +195,7 @@ function Find-RenamedRow([object] $Object) {
 
 # Returns the objects of $Kind whose names are in a field of the row of $Object, sorted by name.
 function Get-Referenced([object] $Object, [string] $Kind, [string] $Field) {
-    $connection = (Get-Origin $Object).Connection
+    $connection = $Origins.GetOrCreateValue($Object).Connection
     $names = [string[]] @((Get-Row $Object)[$Field])
     [array]::Sort($names, [StringComparer]::OrdinalIgnoreCase)
     foreach ($name in $names) {

@@ -2,6 +2,7 @@
 
 $PatienceMs = 30000
 $FreshMs = 500
+$ScanLength, $ScanPauseMs = 10, 1000  # A scan reads that many different rows of a table within about that time.
 $Unserved = 'ERROR_CLUSTER_NO_QUORUM', 'ERROR_CONNECTION_REFUSED'
 $Verbatim = [UriCreationOptions] @{ DangerousDisablePathAndQueryCanonicalization = $true }
 
@@ -14,7 +15,7 @@ function Format-Target([string[]] $Path, [hashtable] $Query = @{}) {
     "/v1/$($parts -join '/')?$($pairs -join '&')".TrimEnd('?')
 }
 
-# One attempt at one node: { Value } or { Error }, the latter as the interface would tell it.
+# One attempt at one node: { Text } or { Error }, the latter as the interface would tell it.
 function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, [hashtable] $Body, [string] $Id) {
     $request = [Net.Http.HttpRequestMessage]::new($Method, [uri]::new($Url, [ref] $Verbatim))
     $request.Headers.Add('Authorization', "Bearer $($Connection.Token)")
@@ -27,9 +28,7 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     if ($sending.IsCompletedSuccessfully -and $sending.Result.StatusCode -ne 'RequestTimeout') {
         $text = $sending.Result.Content.ReadAsStringAsync().Result
         if ($text.StartsWith('{"error":{')) { return @{ Error = (ConvertFrom-Answer $text).error } }
-        if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') {
-            return @{ Value = ConvertFrom-Answer $text }
-        }
+        if ($sending.Result.IsSuccessStatusCode -and $text -match '^[[{]') { return @{ Text = $text } }
         throw (New-Refusal NoInterface ProtocolError "The server at $Url is not a cluster node.")
     }
     $failure = $sending.IsFaulted ? $sending.Exception.InnerException : $null
@@ -46,25 +45,21 @@ function Send-Request([hashtable] $Connection, [string] $Method, [string] $Url, 
     @{ Error = @{ name = 'ERROR_TIMEOUT'; code = 1460; message = $message } }
 }
 
-# Asks once: the gateway goes from node to node, and gives the request its id.
+# Asks once, and returns the text of the answer. The gateway goes from node to node, and gives the request its id.
 function Invoke-Gateway([string] $Method, [string] $Target, [hashtable] $Body, [switch] $MayBeMissing) {
     $ask = @{ method = $Method; target = $Target; body = $Body.Count ? (ConvertTo-Json $Body -Compress -Depth 4) : '' }
     if ($IsSwept) { $ask.origin = Get-RequestOrigin }
     $answer = Request-Reply @{ ask = $ask }
     if (-not $answer) { throw (New-ServiceRefusal 'The gateway closed the connection.') }
-    if ($answer.status -lt 400) { return (ConvertFrom-Answer $answer.body) ?? @() }
+    if ($answer.status -lt 400) { return $answer.body }
     $problem = (ConvertFrom-Answer $answer.body).error
     if ($MayBeMissing -and $problem.name -like '*_NOT_FOUND') { return }
     throw ($problem.name -in $Unserved ? (New-ServiceRefusal $problem.message) : (ConvertTo-Refusal $problem))
 }
 
-# Asks node after node, and through an election, under one id: nothing is done twice. With -MayBeMissing, it returns
-# nothing for an object that does not exist.
-function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
-    [hashtable] $Query = @{}, [switch] $MayBeMissing) {
-    $target = Format-Target $Path $Query
-    if ($Method -ne 'GET') { $Connection.Cache.Clear(); $Connection.FormedUntil = 0L }
-    if (-not $Connection.Http) { return Invoke-Gateway $Method $target $Body -MayBeMissing:$MayBeMissing }
+# Asks node after node, and through an election, under one id: nothing is done twice. Returns the text of the answer.
+function Invoke-Node([hashtable] $Connection, [string] $Method, [string] $Target, [hashtable] $Body,
+    [switch] $MayBeMissing) {
     $id = "$([guid]::NewGuid()):1"
     $deadline = [Environment]::TickCount64 + $PatienceMs
     do {
@@ -75,11 +70,11 @@ function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path,
             $index = ($Connection.First + $turn) % $Connection.Endpoints.Count
             $endpoint = $Connection.Endpoints[$index]
             if ($endpoint.Process -and -not (Test-Process $endpoint.Process)) { continue }
-            $answer = Send-Request $Connection $Method "$($endpoint.Url)$target" $Body $id
+            $answer = Send-Request $Connection $Method "$($endpoint.Url)$Target" $Body $id
             $problem = $answer['Error']
             if (-not $problem) {
                 $Connection.First = $index
-                return $answer.Value ?? @()
+                return $answer.Text
             }
             if ($problem.name -in 'ERROR_NOT_READY', 'ERROR_TIMEOUT') { $passing = $problem }
             elseif ($problem.name -in $Unserved) { $cause = $problem.message }
@@ -90,6 +85,23 @@ function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path,
         Start-Sleep -Milliseconds 100
     } while ([Environment]::TickCount64 -lt $deadline)
     throw (ConvertTo-Refusal $passing)
+}
+
+# With -MayBeMissing, it returns nothing for an object that does not exist. -Reuse is for long lists, which cost far
+# more to parse than to fetch: if the answer has not changed, the caller gets the same rows again.
+function Invoke-Api([hashtable] $Connection, [string] $Method, [string[]] $Path, [hashtable] $Body = @{},
+    [hashtable] $Query = @{}, [switch] $MayBeMissing, [switch] $Reuse) {
+    $target = Format-Target $Path $Query
+    if ($Method -ne 'GET') { $Connection.Cache.Clear(); $Connection.FormedUntil = 0L }
+    $text = $Connection.Http ? (Invoke-Node $Connection $Method $target $Body -MayBeMissing:$MayBeMissing) :
+        (Invoke-Gateway $Method $target $Body -MayBeMissing:$MayBeMissing)
+    if ($null -eq $text) { return }
+    if (-not $Reuse) { return (ConvertFrom-Answer $text) ?? @() }
+    $text = $text -creplace ',"guest":\{[^{}]*\}'  # A guest's counter changes all the time, and no cmdlet shows it.
+    if (-not $text.Equals($Connection.Parsed[$target]?.Text)) {
+        $Connection.Parsed[$target] = @{ Text = $text; Rows = @(ConvertFrom-Answer $text) }
+    }
+    $Connection.Parsed[$target].Rows
 }
 
 # Begins a task and waits for its end, or at most $Seconds: then it goes on by itself.
@@ -132,6 +144,19 @@ function Read-Table([hashtable] $Connection, [string] $Key, [scriptblock] $Read)
     if ($kept -and [Environment]::TickCount64 -lt $kept.Until) { return $kept.Rows }
     $rows = [ordered] @{}
     foreach ($row in & $Read $Connection $Key) { $rows[$row.name] = $row }
-    $Connection.Cache[$Key] = @{ Rows = $rows; Until = [Environment]::TickCount64 + $FreshMs }
+    $Connection.Cache[$Key] = @{ Rows = $rows; Until = [Environment]::TickCount64 + $FreshMs; Used = @{} }
     $rows
+}
+
+# For a row whose table is not fresh. Returns true if a script seems to go through all rows, so that one request for the
+# table is cheaper than one for each row. Whoever takes a row from the fresh table also notes its name in Used.
+function Test-Scan([hashtable] $Connection, [string] $Key, [string] $Name) {
+    $cache, $now = $Connection.Cache, [Environment]::TickCount64
+    $kept = $cache[$Key]
+    if (-not $kept -or $now -gt $kept.Until + $ScanPauseMs) { $kept = $cache["scan $Key"] }
+    if (-not $kept -or $now -gt $kept.Until + $ScanPauseMs) {
+        $kept = $cache["scan $Key"] = @{ Until = $now; Used = @{} }
+    }
+    $kept.Used[$Name] = $true
+    $kept.Used.get_Count() -ge $ScanLength
 }
