@@ -114,14 +114,14 @@ class KeeperRules {
 
   // These describe the present run of the program.
   bool has_program_ = false;
-  std::optional<Time> paused_at_;
+  bool has_shut_down_ = false;
+  bool has_crashed_ = false;
   Ending asked_to_end_ = Ending::kNone;
   Ending must_kill_ = Ending::kNone;
+  std::optional<Time> paused_at_;
   std::optional<Time> terminates_at_;
   Time grace_until_ = 0;  // After SIGTERM, the program runs until then, whatever its guest does.
   std::optional<Time> spared_at_;
-  bool has_shut_down_ = false;
-  bool has_crashed_ = false;
 };
 
 }  // namespace failsim::cli::guest

@@ -67,7 +67,7 @@ class Disk {
   Files files_;
   Mirror mirror_;
   std::unique_ptr<fuse_session, void (*)(fuse_session*)> session_;
-  fuse_buf buffer_ = {};
+  fuse_buf buffer_ = {};  // NOLINT(bugprone-invalid-enum-default-initialization): It has no flags.
   std::optional<Readable> requests_;
   boost::asio::steady_timer aging_{*io_};
   bool is_aging_ = false;

@@ -260,7 +260,8 @@ class Rollback {
     std::ranges::stable_sort(loss.files, std::greater(), &LostFile::bytes);
     loss.files.resize(std::min(loss.files.size(), DiskLoss::kMostNamed));
     for (const auto& [path, why] : kept_) {
-      if (loss.kept.size() < DiskLoss::kMostNamed) loss.kept.push_back(path + ", because " + why);
+      if (loss.kept.size() < DiskLoss::kMostNamed)
+        loss.kept.emplace_back(path).append(", because ").append(why);
     }
     return loss;
   }

@@ -49,7 +49,7 @@ std::string loss_sentence(const Run& run) {
     return span_text(std::abs(at - origin)) + (at < origin ? " before" : " after");
   };
   std::vector<std::string> examples = audit.examples;
-  for (std::string& one : examples) one = "\"" + one + "\"";
+  for (std::string& one : examples) one.insert(0, "\"").append("\"");
   const std::string first = time(audit.lost_ns.front());
   const std::string last = time(audit.lost_ns.back());
   return "the lost writes, such as " + incident::first_few(examples) + ", were acknowledged " +
