@@ -1,4 +1,5 @@
 // Writes accounts as JSON.
+#include <cmath>
 #include <map>
 
 #include <boost/json/array.hpp>
@@ -18,7 +19,7 @@ constexpr std::string_view kOutcomeNames[] = {"queued", "running", "succeeded", 
                                               "canceled"};
 
 std::int64_t in_ms(Duration span) {
-  return (span + kMillisecond / 2) / kMillisecond;
+  return std::llround(static_cast<double>(span) / kMillisecond);
 }
 
 json::value text_or_null(const std::string& text) {

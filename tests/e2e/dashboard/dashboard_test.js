@@ -52,7 +52,7 @@ async function assertFirstScreen(page) {
 async function laneOf(name) {
   const [{runOf}, {setRun, statesOf}, {state}] = await Promise.all(['history', 'lanes', 'state'].map((module) => import(`/${module}.js`)));
   setRun(runOf([state.vms.get(name)]));
-  return statesOf(0).map(({state, label, from, to}) => ({state, label, fromMs: from / 1e6, ms: (to - from) / 1e6}));
+  return statesOf(0).map(({state, label, from, to}) => ({state, label, fromMs: Math.round(from / 1e6), ms: Math.round((to - from) / 1e6)}));
 }
 
 // Runs in the page. Returns the number of a canvas's pixels that have the colour of the state "down".

@@ -464,5 +464,15 @@ TEST(MigrationAccount, NamesWhatEndedTheJob) {
   EXPECT_THAT(ended_by("pause: 1s"), AllOf(has("--timeout = 8 s"), Not(has("fault"))));
 }
 
+// A guest's last write comes before the fault that stops it.
+TEST(AccountAsJson, RoundsANegativeOffsetToTheNearestMillisecond) {
+  Account account;
+  Incident& incident = account.incidents.emplace_back();
+  incident.start_ns = kSecond;
+  incident.affected.push_back({.name = "web", .start_ns = kSecond - 1'400'000});
+  const boost::json::value json = to_json(account);
+  EXPECT_EQ(json.at_pointer("/incidents/0/affected/0/offset_ms"), -1);
+}
+
 }  // namespace
 }  // namespace failsim::incident
