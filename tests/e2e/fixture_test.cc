@@ -57,6 +57,14 @@ TEST_F(AsFixture, TheSameSeedGivesTheSameIdentifiersAndOtherSecrets) {
   EXPECT_NE(new_id(), id);
 }
 
+TEST_F(AsFixture, TopShowsADeadNodeBeforeTheClusterHasNoticed) {
+  object("up --detach --on virtual --profile 2022");
+  EXPECT_EQ(run_text("top").out.find("Down"), std::string::npos);
+  object("node kill node-3");
+  const std::string screen = run_text("top").out;
+  EXPECT_NE(screen.find("! Node node-3 is Down."), std::string::npos) << screen;
+}
+
 TEST_F(AsFixture, OneCommandActsOnMoreVmsThanTheClusterKeepsTasks) {
   object("up --detach --on virtual -n 1");
   std::string command = "vm create --modelled";

@@ -7,9 +7,13 @@
 
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
+#include "cluster/diagnosis/diagnosis.h"
+#include "node/api/model_json.h"
+#include "node/model/classes.h"
 #include "tools/analysis/watch/event_line.h"
 #include "tools/analysis/watch/terminal.h"
 #include "tools/analysis/watch/top_screen.h"
+#include "tools/backend/client/cluster_view.h"
 #include "tools/backend/command_runner.h"
 
 namespace failsim::watch {
@@ -24,6 +28,24 @@ constexpr std::size_t kRowsPerPageKey = 10;
 
 bool has_quorum(const json::object& snapshot) {
   return flag_in(object_in(object_in(snapshot, "cluster"), "quorum"), "quorum");
+}
+
+// The cluster notices a dead node only by its missed heartbeats, but this machine knows at once.
+json::object with_dead_nodes(const ClusterDirectory& directory, json::object snapshot) {
+  json::object& problems = snapshot.at("problems").as_object();
+  for (auto& [key, row] : snapshot.at("nodes").as_object()) {
+    const std::string name = plain(row.at("name"));
+    const std::string believed = enum_name_in(row.as_object(), "state");
+    if (believed != "Up" && believed != "Paused") continue;
+    json::value known = json::array(1, row);
+    annotate_nodes(directory, true, known);
+    if (enum_name_in(known.at(0).as_object(), "state") != "Down") continue;
+    row.at("state") = known.at(0).at("state");
+    const json::value problem = node::json_of(model::problem_object(
+        {diagnosis::ReasonId::kNodeDown, name, "Its Cluster service is not running."}));
+    problems[plain(problem.at("id"))] = problem;
+  }
+  return snapshot;
 }
 
 // A node asks for the faults only while somebody looks: its first snapshots lack them.
@@ -69,7 +91,7 @@ class Top {
     const auto snapshot = answer.status == 200 ? cli::parse_object(answer.body) : std::nullopt;
     unanswered_ = snapshot ? 0 : unanswered_ + 1;
     is_lost_ = unanswered_ > nodes.size();
-    if (snapshot) snapshot_ = *snapshot;
+    if (snapshot) snapshot_ = with_dead_nodes(client_.directory(), *snapshot);
     if (snapshot && has_quorum(snapshot_)) {
       read_events(node);
     } else {
@@ -197,7 +219,7 @@ json::object with_only(json::object snapshot, const std::vector<TopRow>& rows) {
 }  // namespace
 
 void top(Client& client, Output& output, const std::string& filter) {
-  const json::object snapshot = whole_snapshot(client);
+  const json::object snapshot = with_dead_nodes(client.directory(), whole_snapshot(client));
   if (output.json())
     return output.data(filter.empty() ? snapshot : with_only(snapshot, top_rows(snapshot, filter)));
   if (::isatty(STDIN_FILENO) != 0 && ::isatty(STDOUT_FILENO) != 0) {
