@@ -1,5 +1,4 @@
 // Writes accounts as JSON.
-#include <cmath>
 #include <map>
 
 #include <boost/json/array.hpp>
@@ -19,7 +18,7 @@ constexpr std::string_view kOutcomeNames[] = {"queued", "running", "succeeded", 
                                               "canceled"};
 
 std::int64_t in_ms(Duration span) {
-  return std::llround(static_cast<double>(span) / kMillisecond);
+  return (span + (span < 0 ? -kMillisecond : kMillisecond) / 2) / kMillisecond;
 }
 
 json::value text_or_null(const std::string& text) {
