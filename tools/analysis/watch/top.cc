@@ -41,6 +41,11 @@ json::object with_dead_nodes(const ClusterDirectory& directory, json::object sna
     annotate_nodes(directory, true, known);
     if (enum_name_in(known.at(0).as_object(), "state") != "Down") continue;
     row.at("state") = known.at(0).at("state");
+    const auto explains = [&name](const json::key_value_pair& one) {
+      return plain(one.value().at("object")) == "node/" + name &&
+             one.value().at("severity") == "critical";
+    };
+    if (std::ranges::any_of(problems, explains)) continue;
     const json::value problem = node::json_of(model::problem_object(
         {diagnosis::ReasonId::kNodeDown, name, "Its Cluster service is not running."}));
     problems[plain(problem.at("id"))] = problem;
