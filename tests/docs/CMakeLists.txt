@@ -13,22 +13,26 @@ set(type_page ${CMAKE_CURRENT_SOURCE_DIR}/type-page $<TARGET_FILE:failsim>
   --powershell ${PROJECT_BINARY_DIR}/tests/powershell/installed)
 foreach(page README.md CONTRIBUTING.md ${pages})
   set(how "")
-  if(page STREQUAL "README.md")
-    set(how --twice --timeout 280)
-  elseif(page MATCHES "first-service|guest-programs")
+  if(page MATCHES "first-service|guest-programs")
     set(how --ordinary-user)
   endif()
+  # These pages run whole sweeps, which start several clusters at once. The service's takes 90 s on an idle machine.
+  set(processors 1)
+  if(page MATCHES "^README|first-service|first-sweep")
+    list(APPEND how --timeout 500)
+    set(processors 2)
+  endif()
   add_test(NAME Manual.${page} COMMAND ${type_page} ${PROJECT_SOURCE_DIR}/${page} ${how})
-  set_tests_properties(Manual.${page} PROPERTIES LABELS e2e TIMEOUT 600 SKIP_RETURN_CODE 77)
+  set_tests_properties(Manual.${page} PROPERTIES LABELS e2e TIMEOUT 600 SKIP_RETURN_CODE 77 PROCESSORS ${processors})
 endforeach()
 
-add_test(NAME Manual.InstalledReadme COMMAND bash -ec [[
+add_test(NAME Deep/Manual.InstalledReadme COMMAND bash -ec [[
     prefix=$(mktemp -d)
     trap 'rm -rf "$prefix"' EXIT
     "$0" --install "$1" --prefix "$prefix" >/dev/null
-    "$2" "$prefix/bin/failsim" "$prefix/share/doc/failsim/README.md" --timeout 280 --powershell "$1/tests/powershell/installed"]]
+    "$2" "$prefix/bin/failsim" "$prefix/share/doc/failsim/README.md" --twice --timeout 280 --powershell "$1/tests/powershell/installed"]]
   ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/type-page)
-set_tests_properties(Manual.InstalledReadme PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
+set_tests_properties(Deep/Manual.InstalledReadme PROPERTIES LABELS e2e TIMEOUT 600 SKIP_RETURN_CODE 77)
 
 add_test(NAME Manual.HasNoDeadLink COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-links ${PROJECT_SOURCE_DIR})
 add_test(NAME Manual.CheckersFindWhatTheyAreFor
