@@ -243,7 +243,7 @@ const tests = {
     await page.see('[aria-label="node-1 to node-2: 5 ms"]');
     await page.click('#bar button', 'Break something');
     await page.press('#fault-groups button', 'network');
-    await page.see('[name=link-loss]', 'Drops heartbeats.');
+    await page.see('[name=link-loss]', 'Drops heartbeats and the packets of guest programs.');
     await page.gone('[name=kill]');
     await page.audit('faults');
     await page.type('#fault-search', 'drops all');
