@@ -3,7 +3,6 @@
 #include "cluster/base/wide.h"
 
 namespace failsim {
-namespace {}  // namespace
 
 std::uint64_t rate_of(std::uint64_t bytes, Duration duration) {
   if (duration <= 0) return 0;

@@ -89,7 +89,6 @@ bool may_fail_back(const ClusterState& state, const std::string& vm, std::int64_
 
 Duration may_fail_over_at(const ClusterState& state, const pb::Vm& vm) {
   const std::uint64_t threshold = failover_threshold(state, vm);
-  if (threshold == kNoThreshold) return 0;
   if (threshold == 0) return kNever;
   const auto period =
       static_cast<Duration>(of_group(state, vm.name(), "FailoverPeriod").number()) * kHour;

@@ -22,18 +22,6 @@ pb::ResourceState state_of_vm(const pb::Vm& vm) {
   return vm_resource_state(vm.state());
 }
 
-GroupState combined_state(const std::vector<pb::ResourceState>& states) {
-  const auto any = [&states](pb::ResourceState state) {
-    return std::ranges::find(states, state) != states.end();
-  };
-  if (any(pb::RESOURCE_FAILED)) return GroupState::kFailed;
-  if (any(pb::RESOURCE_ONLINE_PENDING) || any(pb::RESOURCE_OFFLINE_PENDING)) {
-    return GroupState::kPending;
-  }
-  if (!any(pb::RESOURCE_ONLINE)) return GroupState::kOffline;
-  return any(pb::RESOURCE_OFFLINE) ? GroupState::kPartialOnline : GroupState::kOnline;
-}
-
 ResourceView view_of(const pb::Resource& row) {
   return {row.name(),
           row.group(),
@@ -219,18 +207,19 @@ std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource
   return resources;
 }
 
-GroupState state_of(const std::vector<ResourceView>& resources) {
-  std::vector<pb::ResourceState> states;
-  states.reserve(resources.size());
-  for (const ResourceView& resource : resources) states.push_back(resource.state);
-  return combined_state(states);
-}
-
 GroupState group_state(const ClusterState& state, const pb::Vm& group) {
   std::vector<pb::ResourceState> states;
   if (!group.only_group()) states.push_back(state_of_vm(group));
   for (const pb::Resource* row : state.resources_of(group.name())) states.push_back(row->state());
-  return combined_state(states);
+  const auto any = [&states](pb::ResourceState state) {
+    return std::ranges::find(states, state) != states.end();
+  };
+  if (any(pb::RESOURCE_FAILED)) return GroupState::kFailed;
+  if (any(pb::RESOURCE_ONLINE_PENDING) || any(pb::RESOURCE_OFFLINE_PENDING)) {
+    return GroupState::kPending;
+  }
+  if (!any(pb::RESOURCE_ONLINE)) return GroupState::kOffline;
+  return any(pb::RESOURCE_OFFLINE) ? GroupState::kPartialOnline : GroupState::kOnline;
 }
 
 bool is_pending_in_migration(const ClusterState& state, const pb::Vm& group) {

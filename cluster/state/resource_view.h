@@ -64,7 +64,6 @@ bool depends(const pb::Resource& resource, const std::string& on);
 std::vector<const pb::Resource*> dependents_first(std::vector<const pb::Resource*> resources);
 
 // Failed if one is, else Pending if one is; an empty group is Offline.
-GroupState state_of(const std::vector<ResourceView>& resources);
 GroupState group_state(const ClusterState& state, const pb::Vm& group);
 // Returns true if clients see the group as Pending because of a live migration. For the cluster's
 // own decisions, such a group keeps its state.

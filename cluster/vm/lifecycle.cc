@@ -227,38 +227,4 @@ std::string_view name(Work work) {
   return kNames[static_cast<std::size_t>(work)];
 }
 
-std::string_view name(GuestCondition condition) {
-  switch (condition) {
-    case GuestCondition::kNone:
-      return "none";
-    case GuestCondition::kRunning:
-      return "running";
-    case GuestCondition::kFrozen:
-      return "frozen";
-    case GuestCondition::kAbsent:
-      return "absent";
-    case GuestCondition::kSaved:
-      return "saved";
-  }
-  assert(false);
-  return {};
-}
-
-std::string_view name(GuestWant want) {
-  switch (want) {
-    case GuestWant::kAbsent:
-      return "absent";
-    case GuestWant::kRunning:
-      return "running";
-    case GuestWant::kFrozen:
-      return "frozen";
-    case GuestWant::kSaving:
-      return "saving";
-    case GuestWant::kShuttingDown:
-      return "shutting down";
-  }
-  assert(false);
-  return {};
-}
-
 }  // namespace failsim

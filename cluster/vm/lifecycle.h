@@ -110,8 +110,6 @@ std::string_view verb(VmMethod method);
 std::optional<VmMethod> vm_method_of_verb(std::string_view verb);
 std::optional<VmMethod> vm_method_of(std::uint32_t number);
 
-std::string_view name(GuestCondition condition);
-std::string_view name(GuestWant want);
 std::string_view name(Work work);
 
 }  // namespace failsim

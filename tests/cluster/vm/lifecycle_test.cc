@@ -228,18 +228,5 @@ TEST(Lifecycle, MethodsHaveNamesAndVerbs) {
   EXPECT_EQ(vm_method_of(kVmMethodCount), std::nullopt);
 }
 
-TEST(Lifecycle, ConditionsAndWantsHaveNames) {
-  EXPECT_EQ(name(GuestCondition::kNone), "none");
-  EXPECT_EQ(name(GuestCondition::kRunning), "running");
-  EXPECT_EQ(name(GuestCondition::kFrozen), "frozen");
-  EXPECT_EQ(name(GuestCondition::kAbsent), "absent");
-  EXPECT_EQ(name(GuestCondition::kSaved), "saved");
-  EXPECT_EQ(name(GuestWant::kAbsent), "absent");
-  EXPECT_EQ(name(GuestWant::kRunning), "running");
-  EXPECT_EQ(name(GuestWant::kFrozen), "frozen");
-  EXPECT_EQ(name(GuestWant::kSaving), "saving");
-  EXPECT_EQ(name(GuestWant::kShuttingDown), "shutting down");
-}
-
 }  // namespace
 }  // namespace failsim
