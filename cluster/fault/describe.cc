@@ -27,7 +27,6 @@ std::string_view place_word(const Kind& kind) {
     case Place::kPoint:
       return is_answer(kind) ? " OPERATION" : " POINT";
     case Place::kVolume:
-    case Place::kCluster:
       break;
   }
   return "";

@@ -16,12 +16,11 @@ namespace failsim::fault {
 
 // What is broken, and so what a selector of the fault has to name.
 enum class Place {
-  kNode,     // node processes: "node-2", "leader", "owner(web)", "minority"
-  kLink,     // directed links between nodes: "node-1->node-2", "leader->all"
-  kVolume,   // the cluster shared volume; the selector may be left out, or is "volume"
-  kGuest,    // the guest of a VM: "web"
-  kPoint,    // a named point of a migration: "source.move.after-persist"
-  kCluster,  // everything at once; no selector
+  kNode,    // node processes: "node-2", "leader", "owner(web)", "minority"
+  kLink,    // directed links between nodes: "node-1->node-2", "leader->all"
+  kVolume,  // the cluster shared volume; the selector may be left out, or is "volume"
+  kGuest,   // the guest of a VM: "web"
+  kPoint,   // a named point of a migration: "source.move.after-persist"
 };
 
 enum class Unit {

@@ -74,11 +74,9 @@ std::string place_text(const Kind& kind) {
     case Place::kGuest:
       return "guests, given by the names of their VMs";
     case Place::kPoint:
-      return "a named point, such as source.move.after-persist";
-    case Place::kCluster:
       break;
   }
-  return "the whole cluster, which needs no name";
+  return "a named point, such as source.move.after-persist";
 }
 
 Error wrong_place(const Kind& kind, std::string_view on) {
@@ -153,18 +151,15 @@ std::optional<Error> fit_selector(const Kind& kind, std::string_view text, Selec
       return std::nullopt;
     case Place::kGuest:
     case Place::kPoint:
-      take_as_name(on.from);
-      if (on.from.role != Members::Role::kNames) return wrong_place(kind, text);
-      return kind.place == Place::kPoint && !is_answer(kind) ? check_point(on) : std::nullopt;
-    case Place::kCluster:
       break;
   }
-  return wrong_place(kind, text);
+  take_as_name(on.from);
+  if (on.from.role != Members::Role::kNames) return wrong_place(kind, text);
+  return kind.place == Place::kPoint && !is_answer(kind) ? check_point(on) : std::nullopt;
 }
 
 std::optional<Error> set_selector(std::string_view text, Order& order, const ClusterNames& names) {
   if (text.empty()) {
-    if (order.kind->place == Place::kCluster) return std::nullopt;
     if (order.kind->place == Place::kVolume) {
       order.on.from.role = Members::Role::kVolume;
       return std::nullopt;
@@ -417,9 +412,7 @@ std::optional<Error> network_refused(const Order& order, const Layout& layout) {
 std::string to_text(const Order& order) {
   assert(order.kind != nullptr);
   std::string text(order.kind->name);
-  const bool names_itself =
-      order.kind->place == Place::kVolume || order.kind->place == Place::kCluster;
-  if (!names_itself) text += " " + quoted_word(to_text(order.on));
+  if (order.kind->place != Place::kVolume) text += " " + quoted_word(to_text(order.on));
   for (std::size_t i = 0; i < order.values.size(); ++i) {
     const Parameter& parameter = order.kind->parameters[i];
     const bool is_terms = parameter.unit == Unit::kTerms;

@@ -24,7 +24,7 @@ inline constexpr Duration kMaximumLease = 24 * kHour;
 
 struct Order {
   const Kind* kind = nullptr;        // of kinds(); never null in a valid order
-  Selector on;                       // empty for Place::kCluster
+  Selector on;
   std::vector<std::int64_t> values;  // one for each parameter of the kind, fallbacks filled in
   std::vector<Term> terms;           // of a failpoint
   Duration lease = kDefaultLease;

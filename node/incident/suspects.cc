@@ -151,7 +151,6 @@ class SuspectBuilder {
         action_.nodes.clear();
         break;
       case fault::Place::kPoint:
-      case fault::Place::kCluster:
         break;
     }
   }

@@ -116,7 +116,6 @@ Result<Hit> Injector::resolve(const fault::Order& order) {
     }
     case fault::Place::kVolume:
     case fault::Place::kPoint:
-    case fault::Place::kCluster:
       break;
   }
   return hit;
