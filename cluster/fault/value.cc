@@ -1,24 +1,11 @@
 #include "cluster/fault/value.h"
 
 #include <algorithm>
-#include <array>
-#include <span>
-#include <utility>
 
 #include "cluster/base/units.h"
 
 namespace failsim::fault {
 namespace {
-
-using Step = std::pair<std::string_view, std::int64_t>;
-
-// In the largest unit that divides it.
-std::string exact(std::int64_t value, std::span<const Step> descending) {
-  for (const auto& [unit, factor] : descending) {
-    if (value % factor == 0) return std::to_string(value / factor) + std::string(unit);
-  }
-  return std::to_string(value);
-}
 
 Result<std::int64_t> signed_value(Result<std::uint64_t> parsed) {
   if (!parsed) return parsed.error();
@@ -67,19 +54,6 @@ Result<std::int64_t> parse_unit(const Parameter& parameter, std::string_view tex
 
 }  // namespace
 
-std::string exact_duration(Duration duration) {
-  constexpr std::array kUnits = {Step{"s", kSecond}, Step{"ms", kMillisecond},
-                                 Step{"us", kMicrosecond}, Step{"ns", kNanosecond}};
-  return exact(duration, kUnits);
-}
-
-std::string exact_size(std::int64_t bytes) {
-  constexpr std::int64_t kKi = 1024;
-  constexpr std::array kUnits = {Step{"TiB", kKi * kKi * kKi * kKi}, Step{"GiB", kKi * kKi * kKi},
-                                 Step{"MiB", kKi * kKi}, Step{"KiB", kKi}, Step{"B", 1}};
-  return bytes == 0 ? "0B" : exact(bytes, kUnits);
-}
-
 std::string exact_per_mille(std::int64_t per_mille) {
   std::string text = std::to_string(per_mille / 10);
   if (per_mille % 10 != 0) text += "." + std::to_string(per_mille % 10);
@@ -127,9 +101,9 @@ std::string value_text(const Parameter& parameter, std::int64_t value) {
     case Unit::kSignedDuration:
       return exact_duration(value);
     case Unit::kSize:
-      return exact_size(value);
+      return exact_size(static_cast<std::uint64_t>(value));
     case Unit::kRate:
-      return exact_size(value) + "/s";
+      return exact_rate(static_cast<std::uint64_t>(value));
     case Unit::kPerMille:
       return exact_per_mille(value);
     case Unit::kChoice:

@@ -11,8 +11,6 @@
 
 namespace failsim::fault {
 
-std::string exact_duration(Duration duration);        // "1500ms", "-30s"
-std::string exact_size(std::int64_t bytes);           // "64MiB", "1500B"
 std::string exact_per_mille(std::int64_t per_mille);  // "2.5%"
 
 // "20%", "2.5%": kInvalidParameter for what is not 0 to 100 percent in tenths.

@@ -5,7 +5,7 @@
 
 #include <boost/asio/post.hpp>
 
-#include "cluster/fault/value.h"
+#include "cluster/base/units.h"
 #include "node/base/boottime.h"
 #include "node/base/log.h"
 #include "node/faults/hypervisor_faults.h"
@@ -116,7 +116,7 @@ void NodeFaults::deliver_held() {
 
 void NodeFaults::isolate(Duration duration) {
   const std::string order =
-      "isolate " + node_name(config_.self) + " for=" + fault::exact_duration(duration);
+      "isolate " + node_name(config_.self) + " for=" + exact_duration(duration);
   const auto isolated = desk_.inject(order, 0, "failpoint");
   if (!isolated) log(Level::kError, "failpoint: " + isolated.error().message);
 }

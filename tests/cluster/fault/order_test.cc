@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/base/units.h"
 #include "cluster/fault/value.h"
 
 namespace failsim::fault {

@@ -4,7 +4,7 @@
 #include <array>
 #include <optional>
 
-#include "cluster/fault/value.h"
+#include "cluster/base/units.h"
 
 namespace failsim::matrix {
 namespace {
@@ -53,7 +53,7 @@ std::string_view name(Phase phase) {
 std::string name(const Moment& moment) {
   std::string text = point_name(moment);
   if (moment.nth > 1) text += "#" + std::to_string(moment.nth);
-  if (moment.later > 0) text += "+" + fault::exact_duration(moment.later);
+  if (moment.later > 0) text += "+" + exact_duration(moment.later);
   return text;
 }
 

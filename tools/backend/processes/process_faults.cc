@@ -11,7 +11,6 @@
 #include "cluster/fault/answer.h"
 #include "cluster/fault/describe.h"
 #include "cluster/fault/effect_traits.h"
-#include "cluster/fault/value.h"
 #include "cluster/request/typed.h"
 #include "node/api/answer_faults.h"
 #include "storage/sync_ledger.h"
@@ -480,8 +479,8 @@ void ProcessFaults::take_notes() {
     const std::string child = node_name(node);
     const std::optional<pid_t> process = outside_.process(child);
     if (!process || static_cast<std::uint64_t>(*process) != victim.process) continue;
-    const std::string line = "freeze " + child + " for=" +
-                             fault::exact_duration(std::max(victim.duration, kMillisecond));
+    const std::string line =
+        "freeze " + child + " for=" + exact_duration(std::max(victim.duration, kMillisecond));
     inject(next_id(), line, "failpoint");
   }
 }
@@ -495,7 +494,7 @@ bool ProcessFaults::adopt_death_at_point(const Victim& victim) {
     const FailpointBoard::Victim noted = outside_.board->take_note(node, end);
     if (noted.process != static_cast<std::uint64_t>(victim.process)) continue;
     const std::string line = (end == End::kKilled ? "kill " : "power-off ") + victim.child +
-                             " evidence=silent for=" + fault::exact_duration(noted.duration);
+                             " evidence=silent for=" + exact_duration(noted.duration);
     const auto until = outside_.now() + clock_duration(noted.duration);
     add({next_id(), fault::parse_order(line).value(), "failpoint", until, {{victim.child, 0}}});
     if (end == End::kPoweredOff) discard_unsynced(victim);

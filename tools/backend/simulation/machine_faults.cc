@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "cluster/base/incarnation.h"
+#include "cluster/base/units.h"
 #include "cluster/fault/answer.h"
 #include "cluster/fault/value.h"
 #include "node/api/answer_faults.h"
@@ -273,8 +274,8 @@ void FaultActions::perform_term(const fault::Term& term, fault::PointId point, N
                                 const std::string& vm, Duration lease, Passing& passing) {
   using Does = fault::Term::Action;
   const std::string name = node_name(node);
-  const std::string leased = " for=" + fault::exact_duration(lease);
-  const std::string timed = " for=" + fault::exact_duration(std::max(term.duration, kMillisecond));
+  const std::string leased = " for=" + exact_duration(lease);
+  const std::string timed = " for=" + exact_duration(std::max(term.duration, kMillisecond));
   world_.trace().note(world_.now(), node, "failpoint", {point}, vm);
   switch (term.action) {
     case Does::kOff:
