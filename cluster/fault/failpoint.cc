@@ -327,11 +327,6 @@ std::optional<PointId> find_point(std::string_view name) {
   return static_cast<PointId>(found - names.begin());
 }
 
-std::string nearest_point(std::string_view typed) {
-  const std::vector<std::string_view> words(point_names().begin(), point_names().end());
-  return nearest(typed, words);
-}
-
 std::optional<Error> terms_refused(PointId point, const std::vector<Term>& terms) {
   for (const Term& term : terms) {
     if (term.action == Term::Action::kReturn && !may_return(point, term.word)) {

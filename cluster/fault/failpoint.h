@@ -76,8 +76,6 @@ std::span<const std::string> point_names();
 // Says when a migration passes the point.
 const std::string& point_sentence(PointId point);
 std::optional<PointId> find_point(std::string_view name);
-// Empty if none is near.
-std::string nearest_point(std::string_view typed);
 // Nothing if the terms may stand at this point: kInvalidParameter with a sentence otherwise.
 std::optional<Error> terms_refused(PointId point, const std::vector<Term>& terms);
 

@@ -28,16 +28,12 @@ Error refused(const std::string& what, const std::string& next) {
   return {Code::kInvalidParameter, what, next};
 }
 
-std::string meant(const std::string& near, const std::string& otherwise) {
-  return near.empty() ? otherwise : "Did you mean \"" + near + "\"?";
-}
-
 Error unknown_kind(std::string_view name) {
   std::vector<std::string_view> words;
   for (const Kind& kind : kinds()) words.push_back(kind.name);
   for (const KindAlias& alias : kKindAliases) words.push_back(alias.name);
   return refused("There is no fault \"" + shortened(name) + "\".",
-                 meant(nearest(name, words), "List the kinds with 'failsim fault kinds'."));
+                 did_you_mean(name, words, "List the kinds with 'failsim fault kinds'."));
 }
 
 // Somebody names several nodes as a shell would.
@@ -57,7 +53,7 @@ Error unknown_parameter(const Kind& kind, std::string_view name) {
   }
   return refused(
       "The fault " + std::string(kind.name) + " has no parameter \"" + shortened(name) + "\".",
-      meant(nearest(name, words), "It has " + all + "for and survivable."));
+      did_you_mean(name, words, "It has " + all + "for and survivable."));
 }
 
 // ---- The selector and the place -----------------------------------------------------------------
@@ -97,9 +93,10 @@ std::optional<Error> check_node_names(Members& members, const ClusterNames& name
     for (const auto* own : {&names.own_nodes(), &names.own_sites()}) {
       words.insert(words.end(), own->begin(), own->end());
     }
-    return refused("\"" + shortened(name) + "\" is not a node, a role or a subset of the nodes.",
-                   meant(nearest(name, words), "Nodes are called " + names.node(1) + ", " +
-                                                   names.node(2) + " and so on."));
+    return refused(
+        "\"" + shortened(name) + "\" is not a node, a role or a subset of the nodes.",
+        did_you_mean(name, words,
+                     "Nodes are called " + names.node(1) + ", " + names.node(2) + " and so on."));
   }
   return std::nullopt;
 }
@@ -130,7 +127,8 @@ std::optional<Error> check_point(const Selector& on) {
   }
   const std::string text = to_text(on);
   return refused("There is no named point \"" + shortened(text) + "\".",
-                 meant(nearest_point(text), "List the points with 'failsim fault points'."));
+                 did_you_mean(text, {points.begin(), points.end()},
+                              "List the points with 'failsim fault points'."));
 }
 
 std::optional<Error> fit_selector(const Kind& kind, std::string_view text, Selector& on,

@@ -7,6 +7,7 @@
 
 #include "cluster/base/units.h"
 #include "cluster/fault/kind.h"
+#include "cluster/request/words.h"
 #include "cluster/state/object_name.h"
 
 namespace failsim::fault {
@@ -139,11 +140,9 @@ Result<Nodes> resolve_names(const std::vector<std::string>& names, const Surroun
       }
       std::vector<std::string> written;
       for (const NodeId node : known) written.push_back(own.node(node));
-      const std::vector<std::string_view> words(written.begin(), written.end());
-      const std::string near = nearest(name, words);
-      return Error{
-          Code::kNodeNotFound, "There is no node \"" + shortened(name) + "\" here.",
-          near.empty() ? "List the nodes and name one of them." : "Did you mean \"" + near + "\"?"};
+      return Error{Code::kNodeNotFound, "There is no node \"" + shortened(name) + "\" here.",
+                   did_you_mean(name, {written.begin(), written.end()},
+                                "List the nodes and name one of them.")};
     }
     for (const NodeId node : known) {
       if (is_meant(node) && !contains(hit, node)) hit.push_back(node);

@@ -6,6 +6,7 @@
 #include "cluster/base/units.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/value.h"
+#include "cluster/request/words.h"
 
 namespace failsim::fault {
 namespace {
@@ -40,14 +41,9 @@ Error bad_term(std::string_view text, const std::string& why, const std::string&
 
 Error unknown_action(std::string_view text, std::string_view word) {
   std::vector<std::string_view> words;
-  std::string all;
-  for (const ActionName& known : kActions) {
-    words.push_back(known.word);
-    all += (all.empty() ? "" : ", ") + std::string(known.word);
-  }
-  const std::string near = nearest(word, words);
+  for (const ActionName& known : kActions) words.push_back(known.word);
   return bad_term(text, "is not a known action",
-                  near.empty() ? "Use one of " + all + "." : "Did you mean \"" + near + "\"?");
+                  did_you_mean(word, words, "Use one of " + list_of(words) + "."));
 }
 
 bool is_word(std::string_view word) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "cluster/base/units.h"
+#include "cluster/request/words.h"
 
 namespace failsim::fault {
 namespace {
@@ -23,11 +24,11 @@ Result<std::int64_t> parse_signed_duration(std::string_view text) {
 Result<std::int64_t> parse_choice(const Parameter& parameter, std::string_view text) {
   const auto found = std::find(parameter.choices.begin(), parameter.choices.end(), text);
   if (found != parameter.choices.end()) return found - parameter.choices.begin();
-  const std::string near = nearest(text, parameter.choices);
+  const std::vector<std::string_view> words(parameter.choices.begin(), parameter.choices.end());
   return Error{Code::kInvalidParameter,
                std::string(parameter.name) + "=" + shortened(text) + " is not " +
                    range_text(parameter) + ".",
-               near.empty() ? "Use one of them." : "Did you mean \"" + near + "\"?"};
+               did_you_mean(text, words, "Use one of them.")};
 }
 
 Result<std::int64_t> parse_unit(const Parameter& parameter, std::string_view text) {
@@ -118,11 +119,7 @@ std::string value_text(const Parameter& parameter, std::int64_t value) {
 std::string range_text(const Parameter& parameter) {
   if (parameter.unit == Unit::kTerms) return "terms such as 1*kill";
   if (parameter.unit == Unit::kChoice) {
-    std::string all;
-    for (const std::string_view choice : parameter.choices) {
-      all += (all.empty() ? "one of " : ", ") + std::string(choice);
-    }
-    return all;
+    return "one of " + list_of({parameter.choices.begin(), parameter.choices.end()});
   }
   return value_text(parameter, parameter.minimum) + " to " +
          value_text(parameter, parameter.maximum);

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "cluster/fault/failpoint.h"
+#include "cluster/fault/order.h"
 
 namespace failsim::fault {
 namespace {
@@ -48,7 +49,8 @@ TEST(Points, HaveNamesOfTheirOwn) {
     EXPECT_TRUE(find_point(name)) << name;
   }
   EXPECT_FALSE(find_point("round.33.begin"));
-  EXPECT_EQ(nearest_point("source.move.after-persis"), "source.move.after-persist");
+  EXPECT_EQ(parse_order("failpoint source.move.after-persis terms=kill").error().next,
+            "Did you mean \"source.move.after-persist\"?");
 }
 
 TEST(Points, TakeOnlyWhatCanFailThere) {
