@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "cluster/base/layout.h"
 #include "cluster/base/time.h"
@@ -33,25 +34,6 @@ constexpr Support no(std::string_view reason) {
 
 // ---- Parameters that several kinds share --------------------------------------------------------
 
-constexpr std::array<std::string_view, 4> kClasses = {"all", "heartbeat", "control", "data"};
-constexpr Parameter kTraffic{
-    "class",
-    Unit::kChoice,
-    0,
-    3,
-    0,
-    kClasses,
-    "the class of traffic that is affected, where `data` means migration traffic"};
-constexpr std::array<std::string_view, 2> kEvidences = {"reported", "silent"};
-constexpr Parameter kEvidence{
-    "evidence",
-    Unit::kChoice,
-    0,
-    1,
-    0,
-    kEvidences,
-    "whether the supervisor reports the death of the process to the other nodes"};
-
 constexpr Parameter required(std::string_view name, Unit unit, std::int64_t minimum,
                              std::int64_t maximum, std::string_view help) {
   return Parameter{name, unit, minimum, maximum, std::nullopt, {}, help};
@@ -60,6 +42,10 @@ constexpr Parameter optional(std::string_view name, Unit unit, std::int64_t mini
                              std::int64_t maximum, std::int64_t fallback, std::string_view help) {
   return Parameter{name, unit, minimum, maximum, fallback, {}, help};
 }
+constexpr Parameter choice(std::string_view name, std::span<const std::string_view> words,
+                           std::string_view help, std::optional<std::int64_t> fallback = 0) {
+  return Parameter{name, Unit::kChoice, 0, std::ssize(words) - 1, fallback, words, help};
+}
 
 // The fault begins and ends again and again.
 constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
@@ -67,6 +53,15 @@ constexpr Parameter every(Duration shortest, Duration longest, Duration usual) {
       "every", Unit::kDuration, shortest, longest, usual,
       "the time between repetitions of the fault. The fault is active for half of that time");
 }
+
+constexpr std::array<std::string_view, 4> kClasses = {"all", "heartbeat", "control", "data"};
+constexpr Parameter kTraffic =
+    choice("class", kClasses,
+           "the class of traffic that is affected, where `data` means migration traffic");
+constexpr std::array<std::string_view, 2> kEvidences = {"reported", "silent"};
+constexpr Parameter kEvidence =
+    choice("evidence", kEvidences,
+           "whether the supervisor reports the death of the process to the other nodes");
 
 constexpr std::span<const Parameter> kNone;
 constexpr std::array kEnd = {kEvidence};
@@ -108,7 +103,7 @@ constexpr std::array kStrobe = {kBy, every(2 * kMillisecond, kMinute, kSecond)};
 constexpr std::array<std::string_view, 2> kDirections = {"fast", "slow"};
 constexpr std::array kDrift = {
     required("ppm", Unit::kCount, 1, 100'000, "the drift in parts per million"),
-    Parameter{"direction", Unit::kChoice, 0, 1, 0, kDirections, "the direction of the drift"}};
+    choice("direction", kDirections, "the direction of the drift")};
 constexpr std::array kLate = {
     required("by", Unit::kDuration, kMillisecond, kMinute, "how late timers fire")};
 constexpr std::array kStall = {
@@ -116,34 +111,29 @@ constexpr std::array kStall = {
              "the length of the stall, or 0 for the whole duration of the fault")};
 constexpr std::array<std::string_view, 3> kDiskErrors = {"EIO", "ENOSPC", "EROFS"};
 constexpr std::array kDiskError = {
-    Parameter{"error", Unit::kChoice, 0, 2, 0, kDiskErrors, "the error that writes return"},
+    choice("error", kDiskErrors, "the error that writes return"),
     optional("after", Unit::kSize, 0, kTi, 0,
              "the number of bytes that are written before the failures start")};
 constexpr std::array<std::string_view, 2> kParts = {"log", "table"};
 constexpr std::array kFlip = {
-    Parameter{"part", Unit::kChoice, 0, 1, 0, kParts,
-              "the part of the database to corrupt, either its write-ahead log or a table file"},
+    choice("part", kParts,
+           "the part of the database to corrupt, either its write-ahead log or a table file"),
     kEvidence};
 constexpr std::array kRestore = {optional("age", Unit::kCount, 1, 8, 1,
                                           "which earlier copy of the database to restore, given as "
                                           "the number of node starts to go back"),
                                  kEvidence};
 constexpr std::array<std::string_view, 4> kSteps = {"prepare", "start", "save", "resume"};
-constexpr std::array kRefusal = {Parameter{"step", Unit::kChoice, 0, 3, std::nullopt, kSteps,
-                                           "the guest operation that fails once"}};
+constexpr std::array kRefusal = {
+    choice("step", kSteps, "the guest operation that fails once", std::nullopt)};
 constexpr std::array kDirty = {required("rate", Unit::kRate, 0, kTi, "the new dirty rate")};
 constexpr std::array kSync = {optional("sync", Unit::kCount, 1, 1'000'000'000, 1,
                                        "which sync it is, counted from the injection")};
 constexpr std::array kPressure = {
     required("bytes", Unit::kSize, kMi, kTi, "the amount of memory to take from the node")};
-constexpr std::array kTerms = {Parameter{
-    "terms",
-    Unit::kTerms,
-    0,
-    0,
-    std::nullopt,
-    {},
-    "the action to perform when a migration reaches the named point, for example `1*kill`"}};
+constexpr std::array kTerms = {required(
+    "terms", Unit::kTerms, 0, 0,
+    "the action to perform when a migration reaches the named point, for example `1*kill`")};
 constexpr std::array kScript = {
     optional("error", Unit::kCount, 0, UINT32_MAX, 0,
              "the error code to return. With the value 0, the request is performed normally"),
