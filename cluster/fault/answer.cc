@@ -68,9 +68,7 @@ std::optional<PointId> find_operation_point(std::string_view name) {
 }
 
 PointId point_of(const Order& failpoint) {
-  const std::string& name = failpoint.on.from.names.front();
-  const std::optional<PointId> named = find_point(name);
-  return named ? *named : find_operation_point(name).value();
+  return find_point(failpoint.on.from.names.front()).value();
 }
 
 Order failpoint_of(const Order& answer, std::size_t operation) {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <cassert>
+#include <functional>
 #include <optional>
+#include <set>
 
 #include "cluster/base/units.h"
 #include "cluster/fault/alias.h"
@@ -175,8 +177,7 @@ std::optional<Error> set_selector(std::string_view text, Order& order, const Clu
 
 class Arguments {
  public:
-  Arguments(Order& order, const ClusterNames& names)
-      : order_(order), names_(names), is_given_(order.kind->parameters.size(), false) {
+  Arguments(Order& order, const ClusterNames& names) : order_(order), names_(names) {
     for (const Parameter& parameter : order.kind->parameters) {
       order.values.push_back(parameter.fallback.value_or(parameter.minimum));
     }
@@ -187,6 +188,7 @@ class Arguments {
     const std::string_view name = argument.substr(0, equals);
     const bool has_value = equals != std::string_view::npos;
     if (name == kSurvivableName) {
+      if (!given_.emplace(name).second) return twice(name);
       return take_survivable(has_value ? argument.substr(equals + 1) : "true");
     }
     const Parameter* parameter = find_parameter(*order_.kind, name);
@@ -199,14 +201,14 @@ class Arguments {
       return refused("The parameter " + std::string(name) + " has no value.",
                      "Write it like " + std::string(name) + "=...");
     }
+    if (!given_.emplace(name).second) return twice(name);
     const std::string_view value = argument.substr(equals + 1);
     return parameter == nullptr ? take_lease(value) : take_parameter(*parameter, value);
   }
 
   std::optional<Error> check_complete() const {
-    for (std::size_t i = 0; i < is_given_.size(); ++i) {
-      const Parameter& parameter = order_.kind->parameters[i];
-      if (is_given_[i] || parameter.fallback) continue;
+    for (const Parameter& parameter : order_.kind->parameters) {
+      if (given_.contains(parameter.name) || parameter.fallback) continue;
       return refused("The fault " + std::string(order_.kind->name) + " needs " +
                          std::string(parameter.name) + ", " + std::string(parameter.help) + ".",
                      "Give " + std::string(parameter.name) + ": " + range_text(parameter) + ".");
@@ -220,8 +222,6 @@ class Arguments {
   }
 
   std::optional<Error> take_survivable(std::string_view value) {
-    if (has_survivable_) return twice(kSurvivableName);
-    has_survivable_ = true;
     if (order_.kind->place != Place::kNode) {
       return refused(
           "The fault " + std::string(order_.kind->name) +
@@ -237,8 +237,6 @@ class Arguments {
   }
 
   std::optional<Error> take_lease(std::string_view value) {
-    if (has_lease_) return twice(kLeaseName);
-    has_lease_ = true;
     const Result<std::int64_t> lease = parse_value(kLease, value);
     if (!lease) return lease.error();
     order_.lease = lease.value();
@@ -247,8 +245,6 @@ class Arguments {
 
   std::optional<Error> take_parameter(const Parameter& parameter, std::string_view text) {
     const auto at = static_cast<std::size_t>(&parameter - order_.kind->parameters.data());
-    if (is_given_[at]) return twice(parameter.name);
-    is_given_[at] = true;
     if (parameter.unit == Unit::kTerms) {
       Result<std::vector<Term>> terms = parse_terms(text);
       if (!terms) return terms.error();
@@ -265,9 +261,7 @@ class Arguments {
 
   Order& order_;
   const ClusterNames& names_;
-  std::vector<bool> is_given_;
-  bool has_lease_ = false;
-  bool has_survivable_ = false;
+  std::set<std::string, std::less<>> given_;
 };
 
 Result<std::vector<std::string>> words_of(std::string line) {
