@@ -3,7 +3,6 @@ target_sources(cluster PRIVATE
   ${CMAKE_CURRENT_SOURCE_DIR}/coordinator.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/guest_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/host_checks.cc
-  ${CMAKE_CURRENT_SOURCE_DIR}/job_steps.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/lease_bound_watch.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/migration_conductor.cc
   ${CMAKE_CURRENT_SOURCE_DIR}/network_watch.cc

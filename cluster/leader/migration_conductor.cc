@@ -4,7 +4,6 @@
 
 #include "cluster/base/error.h"
 #include "cluster/event/reasons.h"
-#include "cluster/leader/job_steps.h"
 #include "cluster/migration/deadlines.h"
 #include "cluster/migration/post_copy.h"
 #include "cluster/migration/transfer_rate.h"
@@ -32,15 +31,20 @@ MigrationState phase_of(const pb::MigrationJob& job) {
   return *migration_state_of(job.phase());
 }
 
-// ---- Commands: each carries the job, attempt and phase it was decided on
-// --------------------------
+// ---- Commands -----------------------------------------------------------------------------------
+
+// Each command names the job and the attempt that it was decided on.
+template <typename Message>
+Message& about_job(Message* message, const pb::Task& task) {
+  message->set_vm(task.job().vm());
+  message->set_job(task.id());
+  message->set_attempt(task.job().attempt());
+  return *message;
+}
 
 pb::Command advance_of(const pb::Task& task, MigrationState to) {
   pb::Command command;
-  pb::Command::AdvanceMigration& advance = *command.mutable_advance_migration();
-  advance.set_vm(task.job().vm());
-  advance.set_job(task.id());
-  advance.set_attempt(task.job().attempt());
+  auto& advance = about_job(command.mutable_advance_migration(), task);
   advance.set_from_phase(task.job().phase());
   advance.set_to_phase(static_cast<std::uint32_t>(to));
   return command;
@@ -48,11 +52,7 @@ pb::Command advance_of(const pb::Task& task, MigrationState to) {
 
 pb::Command not_converging(const pb::Task& task, const pb::MigrationStatistics& statistics) {
   pb::Command command;
-  pb::Command::ReportNotConverging& report = *command.mutable_report_not_converging();
-  report.set_vm(task.job().vm());
-  report.set_job(task.id());
-  report.set_attempt(task.job().attempt());
-  *report.mutable_statistics() = statistics;
+  *about_job(command.mutable_report_not_converging(), task).mutable_statistics() = statistics;
   return command;
 }
 
@@ -61,23 +61,17 @@ std::optional<pb::Command> new_rounds(const pb::Task& task, const Transfer& sour
   const auto& kept = task.job().rounds();
   const std::uint32_t next = kept.empty() ? 0 : kept.rbegin()->number() + 1;
   pb::Command command;
-  pb::Command::KeepRounds& keep = *command.mutable_keep_rounds();
+  auto& keep = about_job(command.mutable_keep_rounds(), task);
   for (const pb::MigrationRound& round : source.rounds()) {
     if (round.number() >= next) *keep.add_rounds() = round;
   }
   if (keep.rounds_size() < fewest) return std::nullopt;
-  keep.set_vm(task.job().vm());
-  keep.set_job(task.id());
-  keep.set_attempt(task.job().attempt());
   return command;
 }
 
 pb::Command completion(const pb::Task& task, const pb::MigrationStatistics& statistics) {
   pb::Command command;
-  pb::Command::CompleteMigration& complete = *command.mutable_complete_migration();
-  complete.set_vm(task.job().vm());
-  complete.set_job(task.id());
-  complete.set_attempt(task.job().attempt());
+  auto& complete = about_job(command.mutable_complete_migration(), task);
   complete.set_target_incarnation(task.job().target_incarnation());
   *complete.mutable_statistics() = statistics;
   return command;
@@ -100,6 +94,12 @@ pb::Command abort_for_obstacle(const ClusterState& state, const pb::Task& task,
   if (obstacle.code == Code::kNodePaused)
     *command.mutable_reason() = why_at(Why::TARGET_PAUSED, state.names().node(task.job().target()));
   return command;
+}
+
+pb::Command abort_canceled(const pb::Task& task, const ClusterNames& names) {
+  return abort_of(task, VMTaskResult::kCancelled, Code::kOperationAborted,
+                  "The migration of VM '" + task.job().vm() + "' was canceled; the VM runs on " +
+                      names.node(task.job().source()) + ".");
 }
 
 pb::Command abort_without_target(const pb::Task& task, const ClusterNames& names) {
@@ -128,10 +128,7 @@ bool holds_pages(const Transfer* target) {
 
 pb::Command pages_complete(const pb::Task& task, pb::MigrationStatistics statistics) {
   pb::Command command;
-  pb::Command::PagesComplete& complete = *command.mutable_pages_complete();
-  complete.set_vm(task.job().vm());
-  complete.set_job(task.id());
-  complete.set_attempt(task.job().attempt());
+  auto& complete = about_job(command.mutable_pages_complete(), task);
   statistics.set_digest(pb::MigrationStatistics::DIGEST_UNKNOWN);
   *complete.mutable_statistics() = std::move(statistics);
   return command;
@@ -165,10 +162,7 @@ std::string migration_key(const std::string& vm) {
 
 pb::Command abort_of(const pb::Task& task, VMTaskResult result, Code error, std::string message) {
   pb::Command command;
-  pb::Command::AbortMigration& abort = *command.mutable_abort_migration();
-  abort.set_vm(task.job().vm());
-  abort.set_job(task.id());
-  abort.set_attempt(task.job().attempt());
+  auto& abort = about_job(command.mutable_abort_migration(), task);
   abort.set_phase(task.job().phase());
   abort.set_task_result(static_cast<std::uint32_t>(result));
   abort.set_error(static_cast<std::uint32_t>(error));
@@ -285,10 +279,7 @@ void MigrationConductor::keep_rounds(Decision& decision, const Sides& sides) con
 void MigrationConductor::decide_finish(Decision& decision, const Sides& sides) const {
   if (status(sides.target) != pb::TRANSFER_RESUMED && !holds_pages(sides.target)) return;
   pb::Command command;
-  pb::Command::FinishMigration& finish = *command.mutable_finish_migration();
-  finish.set_vm(sides.job.vm());
-  finish.set_job(sides.task.id());
-  finish.set_attempt(sides.job.attempt());
+  auto& finish = about_job(command.mutable_finish_migration(), sides.task);
   finish.set_resumed_ns(sides.target->resumed_ns());
   *finish.mutable_statistics() = sides.target->statistics();
   finish.mutable_statistics()->set_digest(pb::MigrationStatistics::DIGEST_UNKNOWN);
@@ -335,17 +326,27 @@ void MigrationConductor::decide_pages(Decision& decision, const Sides& sides) co
 
 // Whether the job comes to what somebody asked of it.
 bool MigrationConductor::follow_request(Decision& decision, const Sides& sides) const {
-  SourceSaid source;
-  source.lives = lives(decision.state(), sides.job.source(), sides.job.source_incarnation());
-  source.status = status(sides.source);
-  if (sides.source != nullptr) {
-    source.statistics = sides.source->statistics();
-    source.percent = sides.source->percent();
+  const pb::MigrationJob& job = sides.job;
+  const JobStanding standing = standing_of(job);
+  const bool is_in_transfer = standing.phase == MigrationState::kDataTransfer;
+  const pb::TransferStatus source = status(sides.source);
+  if (standing.state == JobState::kShuttingDown) {
+    const bool is_sending = is_in_transfer &&
+                            lives(decision.state(), job.source(), job.source_incarnation()) &&
+                            source != pb::TRANSFER_SUSPENDED && source != pb::TRANSFER_FAILED;
+    if (is_sending && decision.view().cluster_now < job.phase_deadline_ns()) return false;
+    decision.propose(migration_key(job.vm()), abort_canceled(sides.task, decision.state().names()));
+    return true;
   }
-  auto step = job_step(sides.job, sides.task.id(), source, decision.view().cluster_now,
-                       decision.state().names());
-  if (!step.has_value()) return false;
-  decision.propose(migration_key(sides.job.vm()), std::move(*step));
+  const bool has_resumed = standing.state == JobState::kStarting &&
+                           (source == pb::TRANSFER_STREAMING || source == pb::TRANSFER_CONVERGED);
+  const bool has_followed = standing.is_suspending ? source == pb::TRANSFER_SUSPENDED : has_resumed;
+  if (!is_in_transfer || !has_followed) return false;
+  // The phase stays. The job's next state follows from what it was asked for.
+  pb::Command command = advance_of(sides.task, standing.phase);
+  *command.mutable_advance_migration()->mutable_statistics() = sides.source->statistics();
+  command.mutable_advance_migration()->set_percent(sides.source->percent());
+  decision.propose(migration_key(job.vm()), std::move(command));
   return true;
 }
 

@@ -9,7 +9,8 @@
 //   Move, pages follow   target holds them all       -> PagesComplete
 //                        source dead, a side failed, over its deadline -> they are given up
 //   0              target executes                   -> the task has ended (FinishMigration)
-//   1, 2           somebody asked for another state      (job_steps.h)
+//   1, 2           ShuttingDown, and the source has stopped, is dead or is late -> aborted
+//   Data Transfer  the source has followed a Suspend or a Start -> Suspended or Running
 //   any but 0      target dead or no longer fit, a side failed, phase over its deadline -> aborted
 //
 // A source that died is for the failover to deal with (scheduler.h). After the end the verdict of
