@@ -265,6 +265,91 @@ void apply_request(Change& change, const pb::Request& request) {
   change.state().trim_replies(kRepliesKept);
 }
 
+void perform(Change& change, const pb::Command& command) {
+  switch (command.body_case()) {
+    case pb::Command::kRequest:
+      return apply_request(change, command.request());
+    case pb::Command::kNodeJoined:
+      return apply_node_joined(change, command.node_joined());
+    case pb::Command::kNodeDown:
+      return apply_node_down(change, command.node_down());
+    case pb::Command::kNodeUp:
+      return apply_node_up(change, command.node_up());
+    case pb::Command::kFailover:
+      return apply_failover(change, command.failover());
+    case pb::Command::kOutOfRoom:
+      return apply_out_of_room(change, command.out_of_room());
+    case pb::Command::kMove:
+      return apply_move(change, command.move());
+    case pb::Command::kDrainStep:
+      return apply_drain_step(change, command.drain_step());
+    case pb::Command::kResourceStep:
+      return apply_resource_step(change, command.resource_step());
+    case pb::Command::kGroupStays:
+      return apply_group_stays(change, command.group_stays());
+    case pb::Command::kPreempt:
+      return apply_preempt(change, command.preempt());
+    case pb::Command::kVmStep:
+      return apply_vm_step(change, command.vm_step());
+    case pb::Command::kVmStepFailed:
+      return apply_vm_step_failed(change, command.vm_step_failed());
+    case pb::Command::kAdvanceMigration:
+      return apply_advance_migration(change, command.advance_migration());
+    case pb::Command::kCompleteMigration:
+      return apply_complete_migration(change, command.complete_migration());
+    case pb::Command::kAbortMigration:
+      return apply_abort_migration(change, command.abort_migration());
+    case pb::Command::kFinishMigration:
+      return apply_finish_migration(change, command.finish_migration());
+    case pb::Command::kReportDigest:
+      return apply_report_digest(change, command.report_digest());
+    case pb::Command::kReportNotConverging:
+      return apply_report_not_converging(change, command.report_not_converging());
+    case pb::Command::kPagesComplete:
+      return apply_pages_complete(change, command.pages_complete());
+    case pb::Command::kKeepRounds:
+      return apply_keep_rounds(change, command.keep_rounds());
+    case pb::Command::kSetLeaseBound:
+      return apply_set_lease_bound(change, command.set_lease_bound());
+    case pb::Command::kNodeJoining:
+      return apply_node_joining(change, command.node_joining());
+    case pb::Command::kRoleLeaseOver:
+      return apply_role_lease_over(change, command.role_lease_over());
+    case pb::Command::kIsolationOver:
+      return apply_isolation_over(change, command.isolation_over());
+    case pb::Command::kChangeSeat:
+      return apply_change_seat(change, command.change_seat());
+    case pb::Command::kForceQuorum:
+      return apply_force_quorum(change, command.force_quorum());
+    case pb::Command::kNetworksSeen:
+      return apply_networks_seen(change, command.networks_seen());
+    case pb::Command::kTurns:
+      return apply_turns(change, command.turns());
+    case pb::Command::kStartGroup:
+      return apply_start_group(change, command.start_group());
+    case pb::Command::kStopGroup:
+      return apply_stop_group(change, command.stop_group());
+    case pb::Command::kEndBalancing:
+      return apply_end_balancing(change);
+    case pb::Command::kWitnessSeen:
+      return apply_witness_seen(change, command.witness_seen());
+    case pb::Command::kRecordPauses:
+      return apply_record_pauses(change, command.record_pauses());
+    case pb::Command::kQuorumGap:
+      return apply_quorum_gap(change, command.quorum_gap());
+    case pb::Command::kStorageSeen:
+      return apply_storage_seen(change, command.storage_seen());
+    case pb::Command::kEndLeaseChange:
+      return apply_end_lease_change(change, command.end_lease_change());
+    case pb::Command::kCheckState:
+      return;  // about the state, not of it: the member compares
+    case pb::Command::BODY_NOT_SET:
+      // Skipping an unknown command would fork the state, so the node stops.
+      assert(command.body_case() != pb::Command::BODY_NOT_SET);
+      return;
+  }
+}
+
 // Any change of a group may be the one that its task has been waiting for.
 void settle_waiting_tasks(Change& change) {
   std::vector<std::string> waiting;
@@ -315,125 +400,7 @@ Applied apply(ClusterState& state, const pb::Command& command, Index index, Mist
   Change change(state, command, index, mistakes);
   const bool is_restore =
       command.has_node_joined() && has_snapshot_mark(state, command.node_joined().node());
-  switch (command.body_case()) {
-    case pb::Command::kRequest:
-      apply_request(change, command.request());
-      break;
-    case pb::Command::kNodeJoined:
-      apply_node_joined(change, command.node_joined());
-      break;
-    case pb::Command::kNodeDown:
-      apply_node_down(change, command.node_down());
-      break;
-    case pb::Command::kNodeUp:
-      apply_node_up(change, command.node_up());
-      break;
-    case pb::Command::kFailover:
-      apply_failover(change, command.failover());
-      break;
-    case pb::Command::kOutOfRoom:
-      apply_out_of_room(change, command.out_of_room());
-      break;
-    case pb::Command::kMove:
-      apply_move(change, command.move());
-      break;
-    case pb::Command::kDrainStep:
-      apply_drain_step(change, command.drain_step());
-      break;
-    case pb::Command::kResourceStep:
-      apply_resource_step(change, command.resource_step());
-      break;
-    case pb::Command::kGroupStays:
-      apply_group_stays(change, command.group_stays());
-      break;
-    case pb::Command::kPreempt:
-      apply_preempt(change, command.preempt());
-      break;
-    case pb::Command::kVmStep:
-      apply_vm_step(change, command.vm_step());
-      break;
-    case pb::Command::kVmStepFailed:
-      apply_vm_step_failed(change, command.vm_step_failed());
-      break;
-    case pb::Command::kAdvanceMigration:
-      apply_advance_migration(change, command.advance_migration());
-      break;
-    case pb::Command::kCompleteMigration:
-      apply_complete_migration(change, command.complete_migration());
-      break;
-    case pb::Command::kAbortMigration:
-      apply_abort_migration(change, command.abort_migration());
-      break;
-    case pb::Command::kFinishMigration:
-      apply_finish_migration(change, command.finish_migration());
-      break;
-    case pb::Command::kReportDigest:
-      apply_report_digest(change, command.report_digest());
-      break;
-    case pb::Command::kReportNotConverging:
-      apply_report_not_converging(change, command.report_not_converging());
-      break;
-    case pb::Command::kPagesComplete:
-      apply_pages_complete(change, command.pages_complete());
-      break;
-    case pb::Command::kKeepRounds:
-      apply_keep_rounds(change, command.keep_rounds());
-      break;
-    case pb::Command::kSetLeaseBound:
-      apply_set_lease_bound(change, command.set_lease_bound());
-      break;
-    case pb::Command::kNodeJoining:
-      apply_node_joining(change, command.node_joining());
-      break;
-    case pb::Command::kRoleLeaseOver:
-      apply_role_lease_over(change, command.role_lease_over());
-      break;
-    case pb::Command::kIsolationOver:
-      apply_isolation_over(change, command.isolation_over());
-      break;
-    case pb::Command::kChangeSeat:
-      apply_change_seat(change, command.change_seat());
-      break;
-    case pb::Command::kForceQuorum:
-      apply_force_quorum(change, command.force_quorum());
-      break;
-    case pb::Command::kNetworksSeen:
-      apply_networks_seen(change, command.networks_seen());
-      break;
-    case pb::Command::kTurns:
-      apply_turns(change, command.turns());
-      break;
-    case pb::Command::kStartGroup:
-      apply_start_group(change, command.start_group());
-      break;
-    case pb::Command::kStopGroup:
-      apply_stop_group(change, command.stop_group());
-      break;
-    case pb::Command::kEndBalancing:
-      apply_end_balancing(change);
-      break;
-    case pb::Command::kWitnessSeen:
-      apply_witness_seen(change, command.witness_seen());
-      break;
-    case pb::Command::kRecordPauses:
-      apply_record_pauses(change, command.record_pauses());
-      break;
-    case pb::Command::kQuorumGap:
-      apply_quorum_gap(change, command.quorum_gap());
-      break;
-    case pb::Command::kStorageSeen:
-      apply_storage_seen(change, command.storage_seen());
-      break;
-    case pb::Command::kEndLeaseChange:
-      apply_end_lease_change(change, command.end_lease_change());
-      break;
-    case pb::Command::kCheckState:
-      break;  // about the state, not of it: the member compares
-    case pb::Command::BODY_NOT_SET:
-      // Skipping an unknown command would fork the state, so the node stops.
-      assert(command.body_case() != pb::Command::BODY_NOT_SET);
-      break;
-  }
+  perform(change, command);
   if (change.applied().nodes) end_forced_quorum(change);
   settle_storage_spaces(change);
   settle_core_groups(change);
