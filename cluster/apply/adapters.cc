@@ -149,50 +149,39 @@ std::optional<Error> connect(const ClusterState& state, HardwareEdit& edit, pb::
   return std::nullopt;
 }
 
-void apply_add_adapter(Change& change, const pb::Request::AddAdapter& request) {
-  edit_hardware(change, request.vm(), "add-adapter",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  std::uint32_t slot = 0;
-                  while (adapter_in(edit, slot) != edit.settings().mutable_adapters()->end())
-                    ++slot;
-                  if (slot == kMostAdapters) {
-                    return Error{Code::kNoSystemResources,
-                                 "VM '" + edit.vm.name() + "' has " +
-                                     std::to_string(kMostAdapters) + " network adapters.",
-                                 "Remove one first."};
-                  }
-                  pb::Adapter& adapter = *edit.settings().add_adapters();
-                  adapter = default_settings().adapters(0);
-                  adapter.set_slot(slot);
-                  return configure(change.state(), edit, adapter, request.options());
-                });
+std::optional<Error> add_adapter(const Change& change, HardwareEdit& edit,
+                                 const pb::Request::AddAdapter& request) {
+  std::uint32_t slot = 0;
+  while (adapter_in(edit, slot) != edit.settings().mutable_adapters()->end()) ++slot;
+  if (slot == kMostAdapters) {
+    return Error{
+        Code::kNoSystemResources,
+        "VM '" + edit.vm.name() + "' has " + std::to_string(kMostAdapters) + " network adapters.",
+        "Remove one first."};
+  }
+  pb::Adapter& adapter = *edit.settings().add_adapters();
+  adapter = default_settings().adapters(0);
+  adapter.set_slot(slot);
+  return configure(change.state(), edit, adapter, request.options());
 }
 
-void apply_set_adapter(Change& change, const pb::Request::SetAdapter& request) {
-  edit_hardware(change, request.vm(), "set-adapter",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  const auto adapter = adapter_in(edit, request.slot());
-                  if (adapter == edit.settings().mutable_adapters()->end())
-                    return no_adapter(edit, request.slot());
-                  const pb::AdapterOptions before = adapter->options();
-                  if (auto error = configure(change.state(), edit, *adapter, request.options()))
-                    return error;
-                  if (change_that_needs_off(before, adapter->options()).empty())
-                    return std::nullopt;
-                  return edit.unless_off(change.state(), "a MAC address");
-                });
+std::optional<Error> set_adapter(const Change& change, HardwareEdit& edit,
+                                 const pb::Request::SetAdapter& request) {
+  const auto adapter = adapter_in(edit, request.slot());
+  if (adapter == edit.settings().mutable_adapters()->end()) return no_adapter(edit, request.slot());
+  const pb::AdapterOptions before = adapter->options();
+  if (auto error = configure(change.state(), edit, *adapter, request.options())) return error;
+  if (change_that_needs_off(before, adapter->options()).empty()) return std::nullopt;
+  return edit.unless_off(change.state(), "a MAC address");
 }
 
-void apply_remove_adapter(Change& change, const pb::Request::RemoveAdapter& request) {
-  edit_hardware(change, request.vm(), "remove-adapter",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  const auto adapter = adapter_in(edit, request.slot());
-                  if (adapter == edit.settings().mutable_adapters()->end())
-                    return no_adapter(edit, request.slot());
-                  if (request.slot() == 0) edit.first_switch.clear();
-                  edit.settings().mutable_adapters()->erase(adapter);
-                  return std::nullopt;
-                });
+std::optional<Error> remove_adapter(const Change&, HardwareEdit& edit,
+                                    const pb::Request::RemoveAdapter& request) {
+  const auto adapter = adapter_in(edit, request.slot());
+  if (adapter == edit.settings().mutable_adapters()->end()) return no_adapter(edit, request.slot());
+  if (request.slot() == 0) edit.first_switch.clear();
+  edit.settings().mutable_adapters()->erase(adapter);
+  return std::nullopt;
 }
 
 void apply_add_switch(Change& change, const pb::Request::AddSwitch& request) {

@@ -14,9 +14,12 @@ struct HardwareEdit;
 std::optional<Error> connect(const ClusterState& state, HardwareEdit& edit, pb::Adapter& adapter,
                              const std::string& typed);
 
-void apply_add_adapter(Change& change, const pb::Request::AddAdapter& request);
-void apply_set_adapter(Change& change, const pb::Request::SetAdapter& request);
-void apply_remove_adapter(Change& change, const pb::Request::RemoveAdapter& request);
+std::optional<Error> add_adapter(const Change& change, HardwareEdit& edit,
+                                 const pb::Request::AddAdapter& request);
+std::optional<Error> set_adapter(const Change& change, HardwareEdit& edit,
+                                 const pb::Request::SetAdapter& request);
+std::optional<Error> remove_adapter(const Change& change, HardwareEdit& edit,
+                                    const pb::Request::RemoveAdapter& request);
 void apply_add_switch(Change& change, const pb::Request::AddSwitch& request);
 void apply_rename_switch(Change& change, const pb::Request::RenameSwitch& request);
 void apply_remove_switch(Change& change, const pb::Request::RemoveSwitch& request);

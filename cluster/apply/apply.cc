@@ -16,6 +16,7 @@
 #include "cluster/apply/drives.h"
 #include "cluster/apply/group.h"
 #include "cluster/apply/guest.h"
+#include "cluster/apply/hardware_edit.h"
 #include "cluster/apply/host_actions.h"
 #include "cluster/apply/intent.h"
 #include "cluster/apply/job.h"
@@ -162,9 +163,9 @@ void perform(Change& change, const pb::Request& request) {
     case pb::Request::kSetNode:
       return apply_set_node(change, request.set_node());
     case pb::Request::kSetVm:
-      return apply_set_vm(change, request.set_vm());
+      return edit_hardware(change, request.set_vm(), "set", set_vm);
     case pb::Request::kSetGuestData:
-      return apply_set_guest_data(change, request.set_guest_data());
+      return edit_hardware(change, request.set_guest_data(), "set-data", set_guest_data);
     case pb::Request::kCreateDisk:
       return apply_create_disk(change, request.create_disk());
     case pb::Request::kSetDisk:
@@ -174,27 +175,30 @@ void perform(Change& change, const pb::Request& request) {
     case pb::Request::kDeleteDisk:
       return apply_delete_disk(change, request.delete_disk());
     case pb::Request::kAddDrive:
-      return apply_add_drive(change, request.add_drive());
+      return edit_hardware(change, request.add_drive(), "add-drive", add_drive);
     case pb::Request::kSetDrive:
-      return apply_set_drive(change, request.set_drive());
+      return edit_hardware(change, request.set_drive(), "set-drive", set_drive);
     case pb::Request::kRemoveDrive:
-      return apply_remove_drive(change, request.remove_drive());
+      return edit_hardware(change, request.remove_drive(), "remove-drive", remove_drive);
     case pb::Request::kAddAdapter:
-      return apply_add_adapter(change, request.add_adapter());
+      return edit_hardware(change, request.add_adapter(), "add-adapter", add_adapter);
     case pb::Request::kSetAdapter:
-      return apply_set_adapter(change, request.set_adapter());
+      return edit_hardware(change, request.set_adapter(), "set-adapter", set_adapter);
     case pb::Request::kRemoveAdapter:
-      return apply_remove_adapter(change, request.remove_adapter());
+      return edit_hardware(change, request.remove_adapter(), "remove-adapter", remove_adapter);
     case pb::Request::kAddSwitch:
       return apply_add_switch(change, request.add_switch());
     case pb::Request::kRemoveSwitch:
       return apply_remove_switch(change, request.remove_switch());
     case pb::Request::kCreateCheckpoint:
-      return apply_create_checkpoint(change, request.create_checkpoint());
+      return edit_hardware(change, request.create_checkpoint(), "create-checkpoint",
+                           create_checkpoint);
     case pb::Request::kRestoreCheckpoint:
-      return apply_restore_checkpoint(change, request.restore_checkpoint());
+      return edit_hardware(change, request.restore_checkpoint(), "restore-checkpoint",
+                           restore_checkpoint);
     case pb::Request::kDeleteCheckpoint:
-      return apply_delete_checkpoint(change, request.delete_checkpoint());
+      return edit_hardware(change, request.delete_checkpoint(), "delete-checkpoint",
+                           delete_checkpoint);
     case pb::Request::kCreateObject:
       return apply_create_object(change, request.create_object());
     case pb::Request::kDeleteObject:
@@ -206,7 +210,8 @@ void perform(Change& change, const pb::Request& request) {
     case pb::Request::kRenameSwitch:
       return apply_rename_switch(change, request.rename_switch());
     case pb::Request::kRenameCheckpoint:
-      return apply_rename_checkpoint(change, request.rename_checkpoint());
+      return edit_hardware(change, request.rename_checkpoint(), "rename-checkpoint",
+                           rename_checkpoint);
     case pb::Request::kReset:
       return apply_reset(change, request.reset());
     case pb::Request::kStopUnclusteredVms:

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "cluster/apply/hardware_edit.h"
 #include "cluster/apply/vm.h"
 #include "cluster/apply/vm_settings.h"
 #include "cluster/base/unicode.h"
@@ -47,75 +46,63 @@ std::optional<Error> checkpoint_refused(const HardwareEdit& edit, const std::str
 
 }  // namespace
 
-void apply_create_checkpoint(Change& change, const pb::Request::CreateCheckpoint& request) {
-  edit_hardware(
-      change, request.vm(), "create-checkpoint", [&](HardwareEdit& edit) -> std::optional<Error> {
-        if (auto error = checkpoint_refused(edit, request.name())) return error;
-        const std::string number = std::to_string(change.state().cluster().last_task() + 1);
-        pb::Checkpoint& checkpoint = *edit.hardware.add_checkpoints();
-        checkpoint.set_id(
-            folded(make_guid(change.state(), "checkpoint/" + number, change.index())));
-        checkpoint.set_name(request.name().empty() ? edit.vm.name() + " - " + number
-                                                   : request.name());
-        checkpoint.set_created_ms(change.wall_time() / kMillisecond);
-        checkpoint.set_parent(edit.hardware.current_checkpoint());
-        *checkpoint.mutable_settings() = edit.settings();
-        checkpoint.set_first_switch(edit.first_switch);
-        checkpoint.set_memory_bytes(edit.vm.config().memory_bytes());
-        checkpoint.set_maximum_memory_mb(edit.maximum_memory_mb);
-        edit.hardware.set_current_checkpoint(checkpoint.id());
-        return std::nullopt;
-      });
+std::optional<Error> create_checkpoint(const Change& change, HardwareEdit& edit,
+                                       const pb::Request::CreateCheckpoint& request) {
+  if (auto error = checkpoint_refused(edit, request.name())) return error;
+  const std::string number = std::to_string(change.state().cluster().last_task() + 1);
+  pb::Checkpoint& checkpoint = *edit.hardware.add_checkpoints();
+  checkpoint.set_id(folded(make_guid(change.state(), "checkpoint/" + number, change.index())));
+  checkpoint.set_name(request.name().empty() ? edit.vm.name() + " - " + number : request.name());
+  checkpoint.set_created_ms(change.wall_time() / kMillisecond);
+  checkpoint.set_parent(edit.hardware.current_checkpoint());
+  *checkpoint.mutable_settings() = edit.settings();
+  checkpoint.set_first_switch(edit.first_switch);
+  checkpoint.set_memory_bytes(edit.vm.config().memory_bytes());
+  checkpoint.set_maximum_memory_mb(edit.maximum_memory_mb);
+  edit.hardware.set_current_checkpoint(checkpoint.id());
+  return std::nullopt;
 }
 
-void apply_restore_checkpoint(Change& change, const pb::Request::RestoreCheckpoint& request) {
+std::optional<Error> restore_checkpoint(const Change& change, HardwareEdit& edit,
+                                        const pb::Request::RestoreCheckpoint& request) {
   const ClusterState& state = change.state();
-  edit_hardware(
-      change, request.vm(), "restore-checkpoint", [&](HardwareEdit& edit) -> std::optional<Error> {
-        const Result<int> position = checkpoint_called(edit, request.checkpoint());
-        if (!position) return position.error();
-        if (auto error = edit.unless_off(state, "its current checkpoint")) return error;
-        const pb::Checkpoint& checkpoint = edit.hardware.checkpoints(position.value());
-        edit.settings() = checkpoint.settings();
-        edit.first_switch = checkpoint.first_switch();
-        edit.hardware.set_current_checkpoint(checkpoint.id());
-        if (auto error =
-                validate(*find(ObjectKind::kVm, "VirtualSwitch"), Value::sz(edit.first_switch)))
-          return error;
-        if (checkpoint.memory_bytes() == 0) return std::nullopt;
-        edit.maximum_memory_mb = checkpoint.maximum_memory_mb();
-        return set_startup_memory(state, edit, checkpoint.memory_bytes());
-      });
+  const Result<int> position = checkpoint_called(edit, request.checkpoint());
+  if (!position) return position.error();
+  if (auto error = edit.unless_off(state, "its current checkpoint")) return error;
+  const pb::Checkpoint& checkpoint = edit.hardware.checkpoints(position.value());
+  edit.settings() = checkpoint.settings();
+  edit.first_switch = checkpoint.first_switch();
+  edit.hardware.set_current_checkpoint(checkpoint.id());
+  if (auto error = validate(*find(ObjectKind::kVm, "VirtualSwitch"), Value::sz(edit.first_switch)))
+    return error;
+  if (checkpoint.memory_bytes() == 0) return std::nullopt;
+  edit.maximum_memory_mb = checkpoint.maximum_memory_mb();
+  return set_startup_memory(state, edit, checkpoint.memory_bytes());
 }
 
-void apply_rename_checkpoint(Change& change, const pb::Request::RenameCheckpoint& request) {
-  edit_hardware(change, request.vm(), "rename-checkpoint",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  const Result<int> position = checkpoint_called(edit, request.checkpoint());
-                  if (!position) return position.error();
-                  if (request.to().empty())
-                    return Error{Code::kInvalidParameter, "A checkpoint needs a name.",
-                                 "Give one with --to."};
-                  edit.hardware.mutable_checkpoints(position.value())->set_name(request.to());
-                  return setting_refused("--to", request.to());
-                });
+std::optional<Error> rename_checkpoint(const Change&, HardwareEdit& edit,
+                                       const pb::Request::RenameCheckpoint& request) {
+  const Result<int> position = checkpoint_called(edit, request.checkpoint());
+  if (!position) return position.error();
+  if (request.to().empty())
+    return Error{Code::kInvalidParameter, "A checkpoint needs a name.", "Give one with --to."};
+  edit.hardware.mutable_checkpoints(position.value())->set_name(request.to());
+  return setting_refused("--to", request.to());
 }
 
 // The children of the checkpoint become children of its parent.
-void apply_delete_checkpoint(Change& change, const pb::Request::DeleteCheckpoint& request) {
-  edit_hardware(change, request.vm(), "delete-checkpoint",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  const Result<int> position = checkpoint_called(edit, request.checkpoint());
-                  if (!position) return position.error();
-                  const pb::Checkpoint gone = edit.hardware.checkpoints(position.value());
-                  edit.hardware.mutable_checkpoints()->DeleteSubrange(position.value(), 1);
-                  for (pb::Checkpoint& other : *edit.hardware.mutable_checkpoints()) {
-                    if (other.parent() == gone.id()) other.set_parent(gone.parent());
-                  }
-                  if (edit.hardware.current_checkpoint() == gone.id())
-                    edit.hardware.set_current_checkpoint(gone.parent());
-                  return std::nullopt;
-                });
+std::optional<Error> delete_checkpoint(const Change&, HardwareEdit& edit,
+                                       const pb::Request::DeleteCheckpoint& request) {
+  const Result<int> position = checkpoint_called(edit, request.checkpoint());
+  if (!position) return position.error();
+  const pb::Checkpoint gone = edit.hardware.checkpoints(position.value());
+  edit.hardware.mutable_checkpoints()->DeleteSubrange(position.value(), 1);
+  for (pb::Checkpoint& other : *edit.hardware.mutable_checkpoints()) {
+    if (other.parent() == gone.id()) other.set_parent(gone.parent());
+  }
+  if (edit.hardware.current_checkpoint() == gone.id())
+    edit.hardware.set_current_checkpoint(gone.parent());
+  return std::nullopt;
 }
 
 }  // namespace failsim

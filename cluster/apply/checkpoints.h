@@ -2,13 +2,19 @@
 // guest's memory nor the contents of its disks.
 #pragma once
 
-#include "cluster/apply/change.h"
+#include <optional>
+
+#include "cluster/apply/hardware_edit.h"
 
 namespace failsim {
 
-void apply_create_checkpoint(Change& change, const pb::Request::CreateCheckpoint& request);
-void apply_restore_checkpoint(Change& change, const pb::Request::RestoreCheckpoint& request);
-void apply_rename_checkpoint(Change& change, const pb::Request::RenameCheckpoint& request);
-void apply_delete_checkpoint(Change& change, const pb::Request::DeleteCheckpoint& request);
+std::optional<Error> create_checkpoint(const Change& change, HardwareEdit& edit,
+                                       const pb::Request::CreateCheckpoint& request);
+std::optional<Error> restore_checkpoint(const Change& change, HardwareEdit& edit,
+                                        const pb::Request::RestoreCheckpoint& request);
+std::optional<Error> rename_checkpoint(const Change& change, HardwareEdit& edit,
+                                       const pb::Request::RenameCheckpoint& request);
+std::optional<Error> delete_checkpoint(const Change& change, HardwareEdit& edit,
+                                       const pb::Request::DeleteCheckpoint& request);
 
 }  // namespace failsim

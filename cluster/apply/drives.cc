@@ -79,8 +79,9 @@ std::optional<Error> unless_hot_pluggable(const ClusterState& state, const Hardw
 
 }  // namespace
 
-std::optional<Error> add_drive(const ClusterState& state, HardwareEdit& edit,
+std::optional<Error> add_drive(const Change& change, HardwareEdit& edit,
                                const pb::Request::AddDrive& request) {
+  const ClusterState& state = change.state();
   if (auto error = options_refused(request.place())) return error;
   const bool is_first_generation = edit.settings().generation() == 1;
   pb::DrivePlace wanted = request.place();
@@ -110,36 +111,28 @@ std::optional<Error> add_drive(const ClusterState& state, HardwareEdit& edit,
   return std::nullopt;
 }
 
-void apply_add_drive(Change& change, const pb::Request::AddDrive& request) {
-  edit_hardware(change, request.vm(), "add-drive",
-                [&](HardwareEdit& edit) { return add_drive(change.state(), edit, request); });
+std::optional<Error> set_drive(const Change& change, HardwareEdit& edit,
+                               const pb::Request::SetDrive& request) {
+  const Result<int> position = drive_at(edit, request.place());
+  if (!position) return position.error();
+  pb::Drive& drive = *edit.settings().mutable_drives(position.value());
+  if (auto error = tune_drive(drive, request.settings())) return error;
+  if (!request.settings().empty() && request.path().empty()) return std::nullopt;
+  if (!drive.is_dvd()) {
+    if (auto error = unless_hot_pluggable(change.state(), edit, drive.place())) return error;
+  }
+  drive.clear_path();
+  drive.clear_has_own_disk();
+  return load_drive(change.state(), edit, drive, request.path());
 }
 
-void apply_set_drive(Change& change, const pb::Request::SetDrive& request) {
-  edit_hardware(change, request.vm(), "set-drive", [&](HardwareEdit& edit) -> std::optional<Error> {
-    const Result<int> position = drive_at(edit, request.place());
-    if (!position) return position.error();
-    pb::Drive& drive = *edit.settings().mutable_drives(position.value());
-    if (auto error = tune_drive(drive, request.settings())) return error;
-    if (!request.settings().empty() && request.path().empty()) return std::nullopt;
-    if (!drive.is_dvd()) {
-      if (auto error = unless_hot_pluggable(change.state(), edit, drive.place())) return error;
-    }
-    drive.clear_path();
-    drive.clear_has_own_disk();
-    return load_drive(change.state(), edit, drive, request.path());
-  });
-}
-
-void apply_remove_drive(Change& change, const pb::Request::RemoveDrive& request) {
-  edit_hardware(change, request.vm(), "remove-drive",
-                [&](HardwareEdit& edit) -> std::optional<Error> {
-                  const Result<int> position = drive_at(edit, request.place());
-                  if (!position) return position.error();
-                  const pb::DrivePlace place = edit.settings().drives(position.value()).place();
-                  edit.settings().mutable_drives()->DeleteSubrange(position.value(), 1);
-                  return unless_hot_pluggable(change.state(), edit, place);
-                });
+std::optional<Error> remove_drive(const Change& change, HardwareEdit& edit,
+                                  const pb::Request::RemoveDrive& request) {
+  const Result<int> position = drive_at(edit, request.place());
+  if (!position) return position.error();
+  const pb::DrivePlace place = edit.settings().drives(position.value()).place();
+  edit.settings().mutable_drives()->DeleteSubrange(position.value(), 1);
+  return unless_hot_pluggable(change.state(), edit, place);
 }
 
 }  // namespace failsim

@@ -10,11 +10,11 @@ namespace failsim {
 
 struct HardwareEdit;
 
-std::optional<Error> add_drive(const ClusterState& state, HardwareEdit& edit,
+std::optional<Error> add_drive(const Change& change, HardwareEdit& edit,
                                const pb::Request::AddDrive& request);
-
-void apply_add_drive(Change& change, const pb::Request::AddDrive& request);
-void apply_set_drive(Change& change, const pb::Request::SetDrive& request);
-void apply_remove_drive(Change& change, const pb::Request::RemoveDrive& request);
+std::optional<Error> set_drive(const Change& change, HardwareEdit& edit,
+                               const pb::Request::SetDrive& request);
+std::optional<Error> remove_drive(const Change& change, HardwareEdit& edit,
+                                  const pb::Request::RemoveDrive& request);
 
 }  // namespace failsim

@@ -35,5 +35,12 @@ void put_hardware(Change& change, HardwareEdit edit);
 // task and the event.
 void edit_hardware(Change& change, const std::string& vm, std::string_view kind,
                    const std::function<std::optional<Error>(HardwareEdit&)>& edit);
+// The same for a request that names its VM, and for the function that makes its edit.
+template <typename Request>
+void edit_hardware(Change& change, const Request& request, std::string_view kind,
+                   std::optional<Error> (*edit)(const Change&, HardwareEdit&, const Request&)) {
+  edit_hardware(change, request.vm(), kind,
+                [&](HardwareEdit& edited) { return edit(change, edited, request); });
+}
 
 }  // namespace failsim

@@ -288,7 +288,7 @@ void apply_create_vm(Change& change, const pb::Request::CreateVm& request) {
   std::optional<pb::Disk> disk;
   if (request.hardware().ByteSizeLong() != 0) {
     hardware = begin_edit(state, vm);
-    Result<std::optional<pb::Disk>> equipped = equip(state, *hardware, request.hardware());
+    Result<std::optional<pb::Disk>> equipped = equip(change, *hardware, request.hardware());
     if (!equipped) return change.refuse(equipped.error());
     disk = equipped.take();
   }

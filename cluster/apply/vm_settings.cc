@@ -108,8 +108,9 @@ Result<std::string> unused_vm_id(const ClusterState& state, const std::string& t
   return id;
 }
 
-Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& edit,
+Result<std::optional<pb::Disk>> equip(const Change& change, HardwareEdit& edit,
                                       const pb::Request::FirstHardware& first) {
+  const ClusterState& state = change.state();
   const bool has_one_wish = first.disk().empty() ? first.disk_size_bytes() == 0 : !first.no_disk();
   if (first.generation() > 2 || !has_one_wish) {
     return Error{
@@ -137,7 +138,7 @@ Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& e
   pb::Request::AddDrive drive;
   drive.set_path(first.disk().empty() ? own_disk_path(edit.vm) : first.disk());
   if (first.generation() == 1) drive.mutable_place()->set_controller(pb::CONTROLLER_IDE);
-  if (auto error = add_drive(state, edit, drive)) return *error;
+  if (auto error = add_drive(change, edit, drive)) return *error;
   if (created) {  // It may have the path that the VM's own disk would have.
     edit.settings().mutable_drives(0)->clear_has_own_disk();
     edit.settings().mutable_drives(0)->set_path(created->path());
@@ -145,65 +146,63 @@ Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& e
   return created;
 }
 
-void apply_set_vm(Change& change, const pb::Request::SetVm& request) {
+std::optional<Error> set_vm(const Change& change, HardwareEdit& edit,
+                            const pb::Request::SetVm& request) {
   const ClusterState& state = change.state();
-  edit_hardware(change, request.vm(), "set", [&](HardwareEdit& edit) {
-    std::optional<Error> error =
-        passive::check_expected(passive::Part::kVm, edit.hardware.settings().options().settings(),
-                                request.expected_settings());
-    if (!error) error = set_options(state, edit, request.options());
-    if (!error && request.has_memory_bytes()) {
-      error = set_startup_memory(state, edit, request.memory_bytes());
-    }
-    if (!error && request.has_maximum_memory_bytes()) {
-      error = set_maximum_memory(state, edit, request.maximum_memory_bytes());
-    }
-    const bool sets_memory = request.has_memory_bytes() || request.has_maximum_memory_bytes() ||
-                             request.options().has_minimum_memory_bytes();
-    if (!error && sets_memory) error = memory_range_refused(edit);
-    if (!error) error = set_service(edit, request.enable_service(), true);
-    if (!error) error = set_service(edit, request.disable_service(), false);
-    if (!error && !request.folder().empty()) {
-      error = setting_refused("--folder", request.folder());
-      edit.settings().set_path(request.folder());
-    }
-    if (!error && request.has_clustered()) {
-      edit.is_clustered = request.clustered() == pb::SETTING_ON;
-      error = clustering_refused(change, edit.vm, *edit.is_clustered);
-    }
-    return error;
-  });
+  std::optional<Error> error =
+      passive::check_expected(passive::Part::kVm, edit.hardware.settings().options().settings(),
+                              request.expected_settings());
+  if (!error) error = set_options(state, edit, request.options());
+  if (!error && request.has_memory_bytes()) {
+    error = set_startup_memory(state, edit, request.memory_bytes());
+  }
+  if (!error && request.has_maximum_memory_bytes()) {
+    error = set_maximum_memory(state, edit, request.maximum_memory_bytes());
+  }
+  const bool sets_memory = request.has_memory_bytes() || request.has_maximum_memory_bytes() ||
+                           request.options().has_minimum_memory_bytes();
+  if (!error && sets_memory) error = memory_range_refused(edit);
+  if (!error) error = set_service(edit, request.enable_service(), true);
+  if (!error) error = set_service(edit, request.disable_service(), false);
+  if (!error && !request.folder().empty()) {
+    error = setting_refused("--folder", request.folder());
+    edit.settings().set_path(request.folder());
+  }
+  if (!error && request.has_clustered()) {
+    edit.is_clustered = request.clustered() == pb::SETTING_ON;
+    error = clustering_refused(change, edit.vm, *edit.is_clustered);
+  }
+  return error;
 }
 
-void apply_set_guest_data(Change& change, const pb::Request::SetGuestData& request) {
-  edit_hardware(change, request.vm(), "set-data", [&](HardwareEdit& edit) -> std::optional<Error> {
-    if (request.key().empty()) {
-      return Error{Code::kInvalidParameter, "The item has no key.", "Give one with --key."};
-    }
-    if (auto error = setting_refused("--key", request.key())) return error;
-    if (auto error = setting_refused("--value", request.value())) return error;
-    auto& data = *edit.hardware.mutable_data();
-    const auto found = std::ranges::find(data, request.key(), &pb::Hardware::Item::key);
-    if (found != data.end()) {
-      data.erase(found);
-    } else if (request.remove()) {
-      return Error{Code::kNotFound,
-                   "VM '" + edit.vm.name() + "' has no item '" + shortened(request.key()) + "'.",
-                   "See 'failsim object list guest_data'."};
-    }
-    if (request.remove()) return std::nullopt;
-    if (data.size() >= kMostDataItems) {
-      return Error{Code::kNoSystemResources,
-                   "A VM has at most " + std::to_string(kMostDataItems) + " items.",
-                   "Remove one with --remove."};
-    }
-    pb::Hardware::Item& item = *data.Add();
-    item.set_key(request.key());
-    item.set_value(request.value());
-    std::sort(data.pointer_begin(), data.pointer_end(),
-              [](const auto* one, const auto* other) { return one->key() < other->key(); });
-    return std::nullopt;
-  });
+std::optional<Error> set_guest_data(const Change&, HardwareEdit& edit,
+                                    const pb::Request::SetGuestData& request) {
+  if (request.key().empty()) {
+    return Error{Code::kInvalidParameter, "The item has no key.", "Give one with --key."};
+  }
+  if (auto error = setting_refused("--key", request.key())) return error;
+  if (auto error = setting_refused("--value", request.value())) return error;
+  auto& data = *edit.hardware.mutable_data();
+  const auto found = std::ranges::find(data, request.key(), &pb::Hardware::Item::key);
+  if (found != data.end()) {
+    data.erase(found);
+  } else if (request.remove()) {
+    return Error{Code::kNotFound,
+                 "VM '" + edit.vm.name() + "' has no item '" + shortened(request.key()) + "'.",
+                 "See 'failsim object list guest_data'."};
+  }
+  if (request.remove()) return std::nullopt;
+  if (data.size() >= kMostDataItems) {
+    return Error{Code::kNoSystemResources,
+                 "A VM has at most " + std::to_string(kMostDataItems) + " items.",
+                 "Remove one with --remove."};
+  }
+  pb::Hardware::Item& item = *data.Add();
+  item.set_key(request.key());
+  item.set_value(request.value());
+  std::sort(data.pointer_begin(), data.pointer_end(),
+            [](const auto* one, const auto* other) { return one->key() < other->key(); });
+  return std::nullopt;
 }
 
 }  // namespace failsim

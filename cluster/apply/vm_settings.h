@@ -11,7 +11,7 @@ namespace failsim {
 struct HardwareEdit;
 
 // Builds the hardware of a VM that is being created. Returns the disk to create with it, if any.
-Result<std::optional<pb::Disk>> equip(const ClusterState& state, HardwareEdit& edit,
+Result<std::optional<pb::Disk>> equip(const Change& change, HardwareEdit& edit,
                                       const pb::Request::FirstHardware& first);
 // Changes the startup memory of a VM that is off.
 std::optional<Error> set_startup_memory(const ClusterState& state, HardwareEdit& edit,
@@ -20,7 +20,9 @@ std::optional<Error> set_startup_memory(const ClusterState& state, HardwareEdit&
 // Returns the GUID in upper case and without braces, unless a VM has it.
 Result<std::string> unused_vm_id(const ClusterState& state, const std::string& typed);
 
-void apply_set_vm(Change& change, const pb::Request::SetVm& request);
-void apply_set_guest_data(Change& change, const pb::Request::SetGuestData& request);
+std::optional<Error> set_vm(const Change& change, HardwareEdit& edit,
+                            const pb::Request::SetVm& request);
+std::optional<Error> set_guest_data(const Change& change, HardwareEdit& edit,
+                                    const pb::Request::SetGuestData& request);
 
 }  // namespace failsim
