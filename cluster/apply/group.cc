@@ -60,9 +60,7 @@ void begin_move(Change& change, pb::Vm group, const pb::Node& target, const Why&
       .text("target", target.name())
       .reason(reason);
   group.set_moves_to(target.id());
-  const std::string name = group.name();
-  change.put(std::move(group));
-  settle_group(change, name);
+  put_and_settle(change, std::move(group));
 }
 
 // The VM first: if that is refused nothing changes. Who asked waits for its other resources, too.
@@ -189,8 +187,7 @@ void settle_group(Change& change, const std::string& name) {
       group.clear_group_task();
       note_stay(group);
     }
-    change.put(std::move(group));
-    return settle_group(change, name);
+    return put_and_settle(change, std::move(group));
   }
   const bool are_at_rest = !found->gives_up() && !found->has_operation() &&
                            found->requested() == pb::REQUESTED_NOTHING &&
@@ -206,6 +203,18 @@ void settle_group(Change& change, const std::string& name) {
   change.complete(task,
                   error.code == Code::kOk ? VMTaskResult::kSuccess : VMTaskResult::kUnexpectedError,
                   error);
+}
+
+void put_and_settle(Change& change, pb::Vm group) {
+  const std::string name = group.name();
+  change.put(std::move(group));
+  settle_group(change, name);
+}
+
+void put_and_settle(Change& change, pb::Resource resource) {
+  const std::string group = resource.group();
+  change.put(std::move(resource));
+  settle_group(change, group);
 }
 
 void apply_create_group(Change& change, const pb::Request::CreateGroup& request) {
@@ -328,8 +337,7 @@ void apply_group_stays(Change& change, const pb::Command::GroupStays& command) {
     group.set_failed_until_ns(group.retry_at_ns() == 0 ? kNever : group.retry_at_ns());
   }
   change.event("group-left-failed", "group/" + group.name(), group.owner()).reason(change.reason());
-  change.put(std::move(group));
-  settle_group(change, command.group());
+  put_and_settle(change, std::move(group));
 }
 
 void apply_online_group(Change& change, const pb::Request::OnlineGroup& request) {

@@ -24,5 +24,8 @@ void want_resources(Change& change, const std::string& group, bool online);
 TaskId begin_group_task(Change& change, pb::Vm& group, std::string_view kind);
 // Ends the group's task if its resources have settled, and completes a move that waited for that.
 void settle_group(Change& change, const std::string& group);
+// These write the row, and then settle its group.
+void put_and_settle(Change& change, pb::Vm group);
+void put_and_settle(Change& change, pb::Resource resource);
 
 }  // namespace failsim

@@ -122,8 +122,7 @@ void apply_stop_group(Change& change, const pb::Command::StopGroup& command) {
     if (group.has_operation()) group.mutable_operation()->set_is_for_offline(!command.for_drain());
     use_up_next_offline_action(change, group.name());
   }
-  change.put(std::move(group));
-  settle_group(change, command.vm());
+  put_and_settle(change, std::move(group));
 }
 
 }  // namespace failsim

@@ -108,9 +108,7 @@ void note_behaviour(Change& change, const std::string& name, std::string_view pr
   pb::Resource resource = *found;
   resource.set_told_ns(change.state().policy_time());
   if (property == "PersistentState") resource.set_wanted(value.number() != 0);
-  const std::string group = resource.group();
-  change.put(std::move(resource));
-  settle_group(change, group);
+  put_and_settle(change, std::move(resource));
 }
 
 // By a mistake made on purpose.

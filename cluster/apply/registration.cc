@@ -86,8 +86,7 @@ bool take_vm_resource_offline(Change& change, const std::string& resource) {
   if (resource == configuration_resource(name)) vm.set_stops_configuration(true);
   note_persistent_state(change, name, false);
   change.accept(begin_group_task(change, vm, "offline"));
-  change.put(std::move(vm));
-  settle_group(change, name);
+  put_and_settle(change, std::move(vm));
   return true;
 }
 

@@ -82,8 +82,7 @@ void want_online(Change& change, const std::string& name) {
 void accept_for_group(Change& change, const std::string& name, std::string_view kind) {
   pb::Vm group = *change.state().group(name);
   change.accept(begin_group_task(change, group, kind));
-  change.put(std::move(group));
-  settle_group(change, name);
+  put_and_settle(change, std::move(group));
 }
 
 void fail(Change& change, pb::Resource resource, const Why& reason) {
@@ -123,12 +122,10 @@ void replace_dependencies(Change& change, pb::Resource resource, const std::stri
     }
   }
   set_dependencies(resource, dependencies);
-  const std::string group = resource.group();
   change.event("resource-dependencies", "resource/" + resource.name())
       .text("expression", expression_of(dependencies));
   change.accept_as_done("depend", "resource/" + resource.name());
-  change.put(std::move(resource));
-  settle_group(change, group);
+  put_and_settle(change, std::move(resource));
 }
 
 // Returns why the resource cannot leave its group.
@@ -410,9 +407,7 @@ void apply_depend_resource(Change& change, const pb::Request::DependResource& re
   const TaskId task = change.create_task("depend", "resource/" + resource.name());
   change.accept(task);
   change.complete(task, VMTaskResult::kSuccess);
-  const std::string group = resource.group();
-  change.put(std::move(resource));
-  settle_group(change, group);
+  put_and_settle(change, std::move(resource));
 }
 
 void apply_resource_step(Change& change, const pb::Command::ResourceStep& command) {

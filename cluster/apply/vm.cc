@@ -454,8 +454,7 @@ void apply_vm_step(Change& change, const pb::Command::VmStep& command) {
   if (found == nullptr) return;
   pb::Vm vm = *found;
   change.enter_step(vm, plan_under_way(vm), command.step() + 1);
-  change.put(std::move(vm));
-  settle_group(change, command.vm());
+  put_and_settle(change, std::move(vm));
 }
 
 // A start that failed leaves the VM off, with its saved state if it had one; a save that failed
@@ -493,8 +492,7 @@ void apply_vm_step_failed(Change& change, const pb::Command::VmStepFailed& comma
     vm.set_fails_because(command.message());
     recover_vm(change, vm, pb::RESOURCE_ONLINE_PENDING);
   }
-  change.put(std::move(vm));
-  settle_group(change, command.vm());
+  put_and_settle(change, std::move(vm));
 }
 
 }  // namespace failsim

@@ -143,9 +143,7 @@ bool cancel_work(Change& change, const pb::Task& task) {
     return false;
   }
   change.accept(id);
-  const std::string name = vm.name();
-  change.put(std::move(vm));
-  settle_group(change, name);
+  put_and_settle(change, std::move(vm));
   return true;
 }
 
@@ -186,9 +184,7 @@ void take_turn(Change& change, const pb::Vm& found) {
       change.begin(vm, VmMethod::kTurnOff, 0);
       break;
   }
-  const std::string name = vm.name();
-  change.put(std::move(vm));
-  settle_group(change, name);
+  put_and_settle(change, std::move(vm));
 }
 
 // ---- Undo disks ---------------------------------------------------------------------------------
