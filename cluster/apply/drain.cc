@@ -160,9 +160,7 @@ void apply_resume_node(Change& change, const pb::Request::ResumeNode& request) {
   node.clear_drain();
   change.event("node-resumed", "node/" + node.name(), node.id());
   note_resume(change, node.id(), request.failback());
-  const TaskId task = change.create_task("resume", "node/" + node.name());
-  change.accept(task);
-  change.complete(task, VMTaskResult::kSuccess);
+  change.accept_as_done("resume", "node/" + node.name());
   change.put(std::move(node));
   balance_volumes(change, request.node());
 }

@@ -43,8 +43,7 @@ std::optional<Error> move_refused(const Change& change, const pb::Vm& group, con
   demand.ignores_lock = ignores_lock;
   const std::vector<planner::Refusal> refusals = planner::refusals(demand, *target);
   if (auto error = planner::first_of(refusals, {kNodeUp, kNotPaused})) return error;
-  const pb::Node& owner = *state.node(group.owner());
-  if (owner.state() != pb::NODE_UP || owner.incarnation() != group.owner_incarnation()) {
+  if (!owner_lives(state, group)) {
     return Error{Code::kNodeNotAvailable, "The owner of group '" + group.name() + "' is not Up.",
                  "Wait until the group has failed over."};
   }

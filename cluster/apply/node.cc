@@ -192,8 +192,6 @@ void leave_off(Change& change, pb::Vm vm) {
                  {Code::kOperationAborted, "The whole cluster was restarted.", "Try again."});
   want_resources(change, vm.name(), false);
   take_off(change, vm);
-  vm.set_waits_for_room(false);
-  vm.set_left_failed(false);
   give_up_start(vm);
   change.put(std::move(vm));
 }
@@ -202,8 +200,7 @@ void fail_over(Change& change, const pb::Command::Failover::Assignment& assignme
   const pb::Vm* found = change.state().group(assignment.vm());
   const pb::Node* to = change.state().node(assignment.to());
   const bool stands = found != nullptr && same_epoch(found->epoch(), assignment.epoch()) &&
-                      to != nullptr && to->state() == pb::NODE_UP &&
-                      to->incarnation() == assignment.to_incarnation();
+                      lives(change.state(), assignment.to(), assignment.to_incarnation());
   const bool compares = !change.makes(Mistake::kApplyUnguarded);
   if (!stands && (compares || found == nullptr || to == nullptr)) return change.too_late();
   // Taken from a living owner because its guest failed: not if it has been told to try anew.
@@ -493,9 +490,7 @@ void apply_clear_quarantine(Change& change, const pb::Request::ClearQuarantine& 
   pb::Node node = *found;
   node.clear_quarantined_until_ns();
   change.event("node-quarantine-cleared", "node/" + node.name(), node.id());
-  const TaskId task = change.create_task("clear-quarantine", "node/" + node.name());
-  change.accept(task);
-  change.complete(task, VMTaskResult::kSuccess);
+  change.accept_as_done("clear-quarantine", "node/" + node.name());
   change.put(std::move(node));
 }
 

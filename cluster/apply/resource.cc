@@ -404,9 +404,7 @@ void apply_depend_resource(Change& change, const pb::Request::DependResource& re
     }
     depend(change, resource, request.on());
   }
-  const TaskId task = change.create_task("depend", "resource/" + resource.name());
-  change.accept(task);
-  change.complete(task, VMTaskResult::kSuccess);
+  change.accept_as_done("depend", "resource/" + resource.name());
   put_and_settle(change, std::move(resource));
 }
 

@@ -80,7 +80,7 @@ std::optional<Error> storage_move_refused(const ClusterState& state, const pb::V
     if (auto error = volume_unavailable(state, volume)) return error;
   }
   const pb::Node& owner = *state.node(vm.owner());
-  if (owner.state() != pb::NODE_UP || owner.incarnation() != vm.owner_incarnation()) {
+  if (!owner_lives(state, vm)) {
     return Error{Code::kNodeNotAvailable, "The owner of VM '" + vm.name() + "' is not Up.",
                  "Wait until the VM has failed over."};
   }

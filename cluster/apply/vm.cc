@@ -101,8 +101,6 @@ void ask_waiting(Change& change, pb::Vm vm, VmMethod method) {
   }
   if (method == VmMethod::kStartUp) return change.refuse(why_vm_waits(change, vm));
   const TaskId task = change.create_task(verb(method), "vm/" + vm.name());
-  vm.set_waits_for_room(false);
-  vm.set_left_failed(false);
   give_up_start(vm);
   const std::string name = vm.name();
   change.put(std::move(vm));
@@ -175,9 +173,7 @@ void use_up_next_offline_action(Change& change, const std::string& vm) {
 Why why_no_room(const Change& change, const pb::Vm& vm, const std::string& obstacle) {
   if (waits_for_computer(change.state(), vm))
     return in_words(owner_out_of_reach(change.state(), vm).message);
-  const pb::Node& owner = *change.state().node(vm.owner());
-  const bool has_owner =
-      owner.state() == pb::NODE_UP && owner.incarnation() == vm.owner_incarnation();
+  const bool has_owner = owner_lives(change.state(), vm);
   Why reason = why(obstacle.empty() ? Why::NO_FREE_MEMORY : Why::NO_ELIGIBLE_NODE, obstacle);
   reason.set_subject(has_owner ? "VM '" + vm.name() + "' cannot start, because "
                                : "The node of VM '" + vm.name() + "' is gone, and ");

@@ -124,7 +124,7 @@ void Check::place() {
     return refusal.filter > planner::FilterId::kNotPaused;
   });
   for (auto refusal = refusals.begin(); refusal != about_group; ++refusal) filter(*refusal);
-  if (source_.state() != pb::NODE_UP || source_.incarnation() != vm_.owner_incarnation()) {
+  if (!owner_lives(state_, vm_)) {
     fail("source", CheckReturn::kFailed, Code::kNodeNotAvailable,
          "The owner of " + vm() + ", " + source_.name() + ", is not Up.",
          vm_.is_unclustered() ? "Reconnect or start the node." : "Wait until the VM has failed over.");
