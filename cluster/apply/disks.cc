@@ -57,7 +57,15 @@ void report_disk(Change& change, const std::string& path, std::string_view what)
   change.event("disk", "disk/" + path).text("change", what);
 }
 
-bool move_drives(pb::VmSettings& settings,
+// Returns the current settings and those of every checkpoint.
+std::vector<pb::VmSettings*> all_settings(pb::Hardware& hardware) {
+  std::vector<pb::VmSettings*> all = {hardware.mutable_settings()};
+  for (pb::Checkpoint& one : *hardware.mutable_checkpoints()) all.push_back(one.mutable_settings());
+  return all;
+}
+
+// Writes the row only if a path changes.
+void move_drives(ClusterState& state, pb::Hardware hardware,
                  const std::function<std::string(const std::string&)>& moved) {
   bool has_changed = false;
   const auto update = [&](std::string& path) {
@@ -66,25 +74,24 @@ bool move_drives(pb::VmSettings& settings,
     has_changed = has_changed || next != path;
     path = std::move(next);
   };
-  update(*settings.mutable_path());
-  for (pb::Drive& drive : *settings.mutable_drives()) update(*drive.mutable_path());
-  return has_changed;
+  for (pb::VmSettings* settings : all_settings(hardware)) {
+    update(*settings->mutable_path());
+    for (pb::Drive& drive : *settings->mutable_drives()) update(*drive.mutable_path());
+  }
+  if (has_changed) state.put(std::move(hardware));
 }
 
 // Makes a VM refer to its own disk by path, as it refers to a created disk.
 void disown(ClusterState& state, const DiskFile& file) {
   if (file.owner == nullptr) return;
-  const auto use_path = [&file](pb::VmSettings& settings) {
-    for (pb::Drive& drive : *settings.mutable_drives()) {
+  pb::Hardware hardware = hardware_row(state, file.owner->name());
+  hardware.set_vm(file.owner->name());
+  for (pb::VmSettings* settings : all_settings(hardware)) {
+    for (pb::Drive& drive : *settings->mutable_drives()) {
       if (drive.has_own_disk()) drive.set_path(file.disk.path());
       drive.clear_has_own_disk();
     }
-  };
-  pb::Hardware hardware = hardware_row(state, file.owner->name());
-  hardware.set_vm(file.owner->name());
-  use_path(*hardware.mutable_settings());
-  for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints())
-    use_path(*checkpoint.mutable_settings());
+  }
   state.put(std::move(hardware));
 }
 
@@ -166,14 +173,7 @@ void move_paths(Change& change, const std::function<std::string(const std::strin
     state.erase_disk(key);
     state.put(std::move(disk));
   }
-  for (const auto& [vm, row] : SharedMap(state.hardware())) {
-    pb::Hardware hardware = *row;
-    bool has_changed = move_drives(*hardware.mutable_settings(), moved);
-    for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints()) {
-      has_changed = move_drives(*checkpoint.mutable_settings(), moved) || has_changed;
-    }
-    if (has_changed) state.put(std::move(hardware));
-  }
+  for (const auto& [vm, row] : SharedMap(state.hardware())) move_drives(state, *row, moved);
 }
 
 void separate_own_disk(ClusterState& state, const pb::Vm& vm) {
@@ -191,11 +191,7 @@ void move_other_files(ClusterState& state, const pb::Vm& vm, const std::string& 
                        (keeps_disks && path != hardware_row(state, vm.name()).settings().path());
     return stays ? path : path_on(path, volume);
   };
-  pb::Hardware hardware = hardware_row(state, vm.name());
-  bool has_changed = move_drives(*hardware.mutable_settings(), moved);
-  for (pb::Checkpoint& checkpoint : *hardware.mutable_checkpoints())
-    has_changed = move_drives(*checkpoint.mutable_settings(), moved) || has_changed;
-  if (has_changed) state.put(std::move(hardware));
+  move_drives(state, hardware_row(state, vm.name()), moved);
 }
 
 void apply_create_disk(Change& change, const pb::Request::CreateDisk& request) {
