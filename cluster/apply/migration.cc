@@ -237,10 +237,9 @@ void apply_advance_migration(Change& change, const pb::Command::AdvanceMigration
   if (moving) job.set_move_index(change.index());
   if (moving) job.set_post_copy(command.post_copy());
   set_phase_deadline(change, job);
-  const TaskId id = job_of->task.id();
   change.state().put(std::move(job_of->task));
-  if (moving) change.progress(id, kProgressWithAllMemory);
-  change.set_migration_state(job_of->vm, to, id);
+  if (moving) change.progress(command.job(), kProgressWithAllMemory);
+  change.set_migration_state(job_of->vm, to, command.job());
 }
 
 void apply_report_not_converging(Change& change, const pb::Command::ReportNotConverging& command) {
@@ -251,10 +250,9 @@ void apply_report_not_converging(Change& change, const pb::Command::ReportNotCon
                        job.statistics().not_converging().empty();
   if (!is_news) return change.too_late();
   keep_statistics(job, command.statistics());
-  const TaskId id = job_of->task.id();
   change.state().put(std::move(job_of->task));
   change.vm_event("not-converging", job_of->vm)
-      .number("job_id", id)
+      .number("job_id", command.job())
       .text("detail", command.statistics().not_converging());
 }
 
@@ -267,15 +265,14 @@ void apply_pages_complete(Change& change, const pb::Command::PagesComplete& comm
   job.set_phase(0);
   job.set_phase_deadline_ns(0);
   keep_statistics(job, command.statistics());
-  const TaskId id = job_of->task.id();
   const pb::MigrationStatistics statistics = job.statistics();
   change.state().put(std::move(job_of->task));
   change.vm_event("pages-complete", job_of->vm)
-      .number("job_id", id)
+      .number("job_id", command.job())
       .number("followed_pages", statistics.followed_pages())
       .number("requested_pages", statistics.requested_pages())
       .number("stalled_us", static_cast<std::uint64_t>(statistics.stalled_ns() / 1000));
-  change.set_migration_state(job_of->vm, MigrationState::kNoMigration, id);
+  change.set_migration_state(job_of->vm, MigrationState::kNoMigration, command.job());
 }
 
 void apply_keep_rounds(Change& change, const pb::Command::KeepRounds& command) {
@@ -311,8 +308,6 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
     job.set_phase_deadline_ns(0);
   }
   keep_statistics(job, command.statistics());
-  const TaskId id = job_of->task.id();
-  const std::uint64_t attempt = job.attempt();
   const std::uint64_t missing_bytes = job.statistics().remaining_bytes();
   const NodeId source = vm.owner();
   change.state().put(std::move(job_of->task));
@@ -322,8 +317,8 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
   vm.set_owner(target->id());
   vm.set_owner_incarnation(names_process ? command.target_incarnation() : target->incarnation());
   vm.set_origin(pb::ORIGIN_IMAGE);
-  vm.set_image_job(id);
-  vm.set_image_attempt(attempt);
+  vm.set_image_job(command.job());
+  vm.set_image_attempt(command.attempt());
   vm.set_migrated_ns(change.state().policy_time());
   note_arrival(change, vm, source);
   change.vm_event("owner", vm)
@@ -333,11 +328,11 @@ void apply_complete_migration(Change& change, const pb::Command::CompleteMigrati
       .reason(why(Why::LIVE_MIGRATION));
   if (follow) {
     change.vm_event("post-copy", vm)
-        .number("job_id", id)
+        .number("job_id", command.job())
         .text("from", change.state().names().node(source))
         .number("missing_bytes", missing_bytes);
   } else {
-    change.set_migration_state(vm, MigrationState::kNoMigration, id);
+    change.set_migration_state(vm, MigrationState::kNoMigration, command.job());
   }
   change.put(std::move(vm));
 }
@@ -378,16 +373,15 @@ void apply_finish_migration(Change& change, const pb::Command::FinishMigration& 
   pb::Vm vm = job_of->vm;
   vm.set_job(0);
   change.set_failure_reason(vm.name(), MigrationFailure::kNone);
-  const TaskId id = job_of->task.id();
   const pb::MigrationStatistics statistics = job.statistics();
   change.state().put(std::move(job_of->task));
   change.vm_event("migrated", vm)
-      .number("job_id", id)
+      .number("job_id", command.job())
       .number("rounds", statistics.rounds())
       .number("bytes_sent", statistics.bytes_sent())
       .number("downtime_us", static_cast<std::uint64_t>(statistics.downtime_ns() / 1000));
   change.put(std::move(vm));
-  change.complete(id, VMTaskResult::kSuccess);
+  change.complete(command.job(), VMTaskResult::kSuccess);
 }
 
 void apply_report_digest(Change& change, const pb::Command::ReportDigest& command) {
