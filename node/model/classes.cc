@@ -7,6 +7,10 @@
 
 namespace failsim::model {
 
+Value null_if_empty(std::string_view text) {
+  return text.empty() ? Value() : Value(text);
+}
+
 Value key_of(const Object& object) {
   return object.key;
 }

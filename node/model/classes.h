@@ -72,6 +72,13 @@ bool is_orphaned(const Snapshot& snapshot, const pb::Vm& group);
 // Like resources_in(), but a disk that was chosen as the witness replaces the built-in resource.
 std::vector<ResourceView> shown_resources(const ClusterState& state, const pb::Vm& group);
 
+// These return null for a value that stands for "none".
+Value null_if_empty(std::string_view text);
+template <std::integral Number>
+Value null_if_zero(Number number) {
+  return number == 0 ? Value() : Value(number);
+}
+
 // Getters that several classes use.
 Value key_of(const Object& object);
 Value cluster_key(const Object& object);
@@ -79,6 +86,9 @@ Value group_owner(const Object& object);
 // Hyper-V lets VMs share a name, but their groups cannot. Import-VM therefore appends the beginning
 // of the VM's GUID to a name that is in use, and this returns the name without it.
 Value vm_label(const Object& vm);
+Value guid_of_vm(const Object& object);
+Value name_of_node(const Object& object);
+Value node_memory(const Object& object);
 Value node_site(const Object& object);
 Value node_address(const Object& object);
 // The first network has the real addresses. The others only show addresses, from a range that is
@@ -95,6 +105,11 @@ Value migration_target(const Object& object);
 // Returns a GUID that depends only on the names of the cluster, the class and the object.
 Value derived_id(const Object& object);
 std::string derived_guid(const ClusterState& state, std::string_view kind, const std::string& key);
+
+inline constexpr Property kDerivedId = {{.json = "id", .wmi = "Id", .cmdlet = "Id"},
+                                        kText,
+                                        "A GUID that is derived from the name.",
+                                        derived_id};
 
 // The property that leads from an object to its cluster.
 inline constexpr Property kClusterOfObject = {{.json = "cluster", .cmdlet = "Cluster"},

@@ -56,10 +56,7 @@ constexpr Property kNetworkProperties[] = {
      many(embedded(kInterface)),
      "The interface of each node.",
      embedded_interfaces},
-    {{.json = "id", .wmi = "Id", .cmdlet = "Id"},
-     kText,
-     "A GUID that is derived from the name.",
-     derived_id},
+    kDerivedId,
     stored({.json = "role", .wmi = "Role", .cmdlet = "Role"}, one_of(kNetworkRole), "Role"),
     {{.json = "address", .wmi = "Address", .cmdlet = "Address"},
      kText,
@@ -120,10 +117,6 @@ Result<Object> find_network(const Snapshot& snapshot, const std::string& name) {
   return network_object(snapshot, id);
 }
 
-Value interface_node(const Object& interface) {
-  return interface.node->name();
-}
-
 Value interface_network(const Object& interface) {
   return interface.state().names().network(interface.network);
 }
@@ -132,7 +125,7 @@ constexpr Property kInterfaceProperties[] = {
     {{.json = "node", .wmi = "Node", .cmdlet = "Node"},
      reference_to(kNode),
      "The node that has the interface.",
-     interface_node},
+     name_of_node},
     {{.json = "site"}, kText, "The site of the node.", node_site},
     {{.json = "state", .wmi = "State", .cmdlet = "State"},
      one_of(kInterfaceState),
@@ -145,10 +138,7 @@ constexpr Property kInterfaceProperties[] = {
      reference_to(kNetwork),
      "The network that the interface is connected to.",
      interface_network},
-    {{.json = "id", .wmi = "Id", .cmdlet = "Id"},
-     kText,
-     "A GUID that is derived from the name.",
-     derived_id},
+    kDerivedId,
     {{.json = "address", .wmi = "Address", .cmdlet = "Address"},
      kText,
      "The IP address of the node on this network.",
@@ -169,7 +159,7 @@ constexpr Property kInterfaceProperties[] = {
 constexpr std::string_view kInterfaceColumns[] = {"name", "node", "network", "state"};
 constexpr Association kInterfaceAssociations[] = {
     {"MSCluster_ClusterToNetworkInterface", kPart, kWhole, &kCluster, cluster_key},
-    {"MSCluster_NodeToNetworkInterface", kPart, kWhole, &kNode, interface_node},
+    {"MSCluster_NodeToNetworkInterface", kPart, kWhole, &kNode, name_of_node},
     {"MSCluster_NetworkToNetworkInterface", kPart, kWhole, &kNetwork, interface_network}};
 
 Objects list_interfaces(const Snapshot& snapshot) {

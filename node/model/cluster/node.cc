@@ -125,7 +125,7 @@ constexpr Property kNodeProperties[] = {
     {{.json = "memory_bytes", .metric = "memory_bytes"},
      kUint64,
      "Memory of the node that is available to VMs.",
-     [](const Object& node) -> Value { return node.node->memory_bytes(); }},
+     node_memory},
     {{.json = "memory_in_use_bytes", .metric = "memory_in_use_bytes", .scenario = "memory"},
      kUint64,
      "Memory that the node's VMs use or have reserved.",
@@ -260,13 +260,20 @@ Value node_key(const Object& task, NodeId node) {
   return node == kNoNode ? Value() : Value(node_name_in_task(task.state(), node, task.task->id()));
 }
 
+Value name_of_node(const Object& object) {
+  return object.node->name();
+}
+
+Value node_memory(const Object& object) {
+  return object.node->memory_bytes();
+}
+
 Value node_site(const Object& object) {
   return object.state().names().site(object.state().layout().site_of(object.node->id()));
 }
 
 Value boot_time(const Object& object) {
-  const std::int64_t time = power_of(*object.snapshot, *object.node).booted_wall_ns;
-  return time == 0 ? Value() : time;
+  return null_if_zero(power_of(*object.snapshot, *object.node).booted_wall_ns);
 }
 
 Value node_address(const Object& object) {

@@ -17,7 +17,7 @@ constexpr Property kOutageProperties[] = {
     {{.json = "name"},
      kText,
      "The VM and a number that counts back from its latest outage, as in `web/1`.",
-     [](const Object& outage) -> Value { return outage.key; }},
+     key_of},
     {{.json = "vm"},
      reference_to(kVm),
      "The VM that did not run.",
@@ -29,9 +29,7 @@ constexpr Property kOutageProperties[] = {
     {{.json = "end_time"},
      or_null(kTime),
      "When the VM ran again, or was no longer meant to run; null until then.",
-     [](const Object& outage) {
-       return outage_row(outage).end_ns() == 0 ? Value() : outage_row(outage).end_ns();
-     }},
+     [](const Object& outage) { return null_if_zero(outage_row(outage).end_ns()); }},
     ticking({{.json = "duration_ms"},
              kSint64,
              "How long the outage has lasted.",
@@ -58,9 +56,7 @@ constexpr Property kOutageProperties[] = {
     {{.json = "job_id"},
      or_null(kUint64),
      "The migration during which the outage began.",
-     [](const Object& outage) {
-       return outage_row(outage).job() == 0 ? Value() : outage_row(outage).job();
-     }},
+     [](const Object& outage) { return null_if_zero(outage_row(outage).job()); }},
 };
 
 constexpr std::string_view kOutageColumns[] = {"vm",    "start_time", "duration_ms",

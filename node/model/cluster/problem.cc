@@ -18,10 +18,6 @@ Value troubled_object(const Object& one) {
   return std::string(name(subject)) + "/" + one.problem->name;
 }
 
-Value null_if_blank(std::string_view text) {
-  return text.empty() ? Value() : Value(text);
-}
-
 constexpr Property kProblemProperties[] = {
     {{.json = "id"}, kText, "The reason code and the name, as in `vm-stranded:web`.", key_of},
     {{.json = "object"},
@@ -39,7 +35,7 @@ constexpr Property kProblemProperties[] = {
     {{.json = "group"},
      or_null(kText),
      "The group of a VM or a resource, or the group itself.",
-     [](const Object& one) -> Value { return null_if_blank(one.problem->group); }},
+     [](const Object& one) -> Value { return null_if_empty(one.problem->group); }},
     {{.json = "severity"},
      kText,
      "`critical`, `warning` or `info`.",
@@ -63,9 +59,7 @@ constexpr Property kProblemProperties[] = {
     {{.json = "since"},
      or_null(kTime),
      "When the problem began, if an outage or a stored event shows that.",
-     [](const Object& one) -> Value {
-       return one.problem->since_ns == 0 ? Value() : one.problem->since_ns;
-     }},
+     [](const Object& one) -> Value { return null_if_zero(one.problem->since_ns); }},
     {{.json = "next"},
      kText,
      "A command to run next.",
@@ -73,11 +67,11 @@ constexpr Property kProblemProperties[] = {
     {{.json = "fault_type"},
      or_null(kText),
      "The end of the FaultType, if `Get-HealthFault` reports the problem.",
-     [](const Object& one) -> Value { return null_if_blank(reason_row(one).fault_type); }},
+     [](const Object& one) -> Value { return null_if_empty(reason_row(one).fault_type); }},
     {{.json = "fault_severity"},
      or_null(kText),
      "The PerceivedSeverity of that fault.",
-     [](const Object& one) -> Value { return null_if_blank(reason_row(one).fault_severity); }},
+     [](const Object& one) -> Value { return null_if_empty(reason_row(one).fault_severity); }},
 };
 constexpr std::string_view kProblemColumns[] = {"severity", "object", "reason", "since", "cause"};
 

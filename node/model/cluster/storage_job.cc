@@ -31,12 +31,7 @@ std::uint64_t repair_bytes(const Object& job) {
 }
 
 constexpr Property kStorageJobProperties[] = {
-    {{.wmi = "UniqueId"},
-     kText,
-     "A GUID that is derived from the name.",
-     [](const Object& job) -> Value {
-       return derived_guid(job.state(), job.type->wmi.name, job.key);
-     }},
+    kSpacesId,
     {{.wmi = "Name"},
      kText,
      "The name of the volume, followed by `-Repair`.",

@@ -114,12 +114,6 @@ Value pool_allocation(const Object& pool) {
   return bytes;
 }
 
-Value spaces_id(const Object& object) {
-  return derived_guid(object.state(), object.type->wmi.name, object.key);
-}
-
-constexpr Property kSpacesId = {
-    {.wmi = "UniqueId"}, kText, "A GUID that is derived from the name.", spaces_id};
 constexpr Property kSpacesName = {{.wmi = "FriendlyName"}, kText, "The name.", key_of};
 
 template <StorageStatus (*kStatus)(const Object&)>
@@ -232,11 +226,8 @@ constexpr Property kPooledDiskProperties[] = {
     kDiskStatus,
     kSpacesHealth<status_of_disks>,
     {{.wmi = "DeviceId"}, kText, "The node's ID times 1000, plus the slot.", key_of},
-    {{.wmi = "SerialNumber"}, kText, "The GUID again.", spaces_id},
-    {{.wmi = "PhysicalLocation"},
-     kText,
-     "The name of the node.",
-     [](const Object& disk) -> Value { return disk.node->name(); }},
+    {{.wmi = "SerialNumber"}, kText, "The GUID again.", kSpacesId.get},
+    {{.wmi = "PhysicalLocation"}, kText, "The name of the node.", name_of_node},
     {{.wmi = "Size"}, kUint64, "8 TiB.", [](const Object&) -> Value { return kPooledDiskBytes; }},
     constant({.wmi = "FriendlyName"}, kText, "failsim pooled disk"),
     constant({.wmi = "MediaType"}, one_of(kMediaType), "0"),

@@ -25,10 +25,7 @@ Value volume_limit(const Object& volume, std::string_view property) {
 }
 
 constexpr Property kVolumeOnNodeProperties[] = {
-    {{.json = "name"},
-     reference_to(kNode),
-     "The node.",
-     [](const Object& volume) -> Value { return volume.node->name(); }},
+    {{.json = "name"}, reference_to(kNode), "The node.", name_of_node},
     {{.json = "state"},
      one_of(kVolumeState),
      "The state of the volume on the node.",

@@ -110,6 +110,10 @@ std::string folder_of_volume(const Object& volume) {
   return letter.empty() ? "" : letter + ":";
 }
 
+Value volume_guid(const Object& volume) {
+  return guid_of_volume(volume);
+}
+
 Value device_path(const Object& volume) {
   return R"(\\?\Volume{)" + guid_of_volume(volume) + R"(}\)";
 }

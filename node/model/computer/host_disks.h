@@ -41,6 +41,15 @@ inline constexpr Enum kMediaType{"MediaType", Kind::kUint16, kRange<0, 0>,
 inline constexpr Enum kDiskUsage{"Usage", Kind::kUint16, kRange<1, 1>,
                                  [](std::uint32_t) { return std::string("Auto-Select"); }};
 
+// The key of the objects of Storage Spaces Direct.
+inline constexpr Property kSpacesId = {{.wmi = "UniqueId"},
+                                       kText,
+                                       "A GUID that is derived from the name.",
+                                       [](const Object& object) -> Value {
+                                         return derived_guid(object.state(), object.type->wmi.name,
+                                                             object.key);
+                                       }};
+
 // `uses` is a set of DiskUse bits.
 Objects host_disks(const Class& type, const Snapshot& snapshot, int uses);
 
@@ -55,6 +64,7 @@ std::uint64_t free_bytes(const Object& volume);
 std::string guid_of_volume(const Object& volume);
 // Returns the folder of a shared volume, a drive such as "C:", or an empty string.
 std::string folder_of_volume(const Object& volume);
+Value volume_guid(const Object& volume);
 Value device_path(const Object& volume);
 Value volume_label(const Object& volume);
 Value file_system(const Object& volume);

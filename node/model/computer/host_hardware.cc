@@ -40,10 +40,7 @@ constexpr Property kEnclosureProperties[] = {
 
 constexpr Property kMemoryModuleProperties[] = {
     constant({.wmi = "Tag"}, kText, "Physical Memory 0"),
-    {{.wmi = "Capacity"},
-     kUint64,
-     "The memory of the node, in bytes.",
-     [](const Object& host) -> Value { return host.node->memory_bytes(); }},
+    {{.wmi = "Capacity"}, kUint64, "The memory of the node, in bytes.", node_memory},
     constant({.wmi = "BankLabel"}, kText, "BANK 0"),
     constant({.wmi = "DeviceLocator"}, kText, "DIMM 0"),
     constant({.wmi = "Speed"}, kUint32, "3200"),
@@ -87,10 +84,7 @@ Objects list_local_groups(const Snapshot& snapshot) {
 
 constexpr Property kLocalGroupProperties[] = {
     {{.wmi = "Name"}, kText, "The name of the group.", key_of},
-    {{.wmi = "Domain"},
-     kText,
-     "The name of the node.",
-     [](const Object& group) -> Value { return group.node->name(); }},
+    {{.wmi = "Domain"}, kText, "The name of the node.", name_of_node},
     {{.wmi = "SID"},
      kText,
      "The well-known SID of the group.",

@@ -46,10 +46,6 @@ Value is_system_drive(const Object& volume) {
   return use_of(volume) == kSystemUse;
 }
 
-Value name_of_host(const Object& volume) {
-  return volume.node->name();
-}
-
 bool is_usable(const Object& volume) {
   return !is_shared(volume) || state_on(volume.state(), volume_named(volume.state(), volume.key),
                                         volume.node->id()) != pb::VOLUME_UNAVAILABLE;
@@ -63,7 +59,7 @@ constexpr Property kLogicalDiskProperties[] = {
     constant({.wmi = "DriveType"}, kUint32, "3"),
     {{.wmi = "FileSystem"}, kText, "NTFS or ReFS.", file_system},
     {{.wmi = "VolumeName"}, kText, "The label of the volume.", volume_label},
-    {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_host},
+    {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_node},
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
     {{.wmi = "FreeSpace"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
 };
@@ -82,7 +78,7 @@ constexpr Property kWin32VolumeProperties[] = {
     {{.wmi = "FreeSpace"}, kUint64, "The free space in bytes.", in_units<free_bytes>},
     {{.wmi = "SystemVolume"}, kFlag, "True for the drive C:.", is_system_drive},
     {{.wmi = "BootVolume"}, kFlag, "True for the drive C:.", is_system_drive},
-    {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_host},
+    {{.wmi = "SystemName"}, kText, "The name of the node.", name_of_node},
     constant({.wmi = "DriveType"}, kUint32, "3"),
     {{.wmi = "BlockSize"}, kUint64, "The allocation unit in bytes.", allocation_unit},
 };
@@ -126,6 +122,11 @@ Value partition_style(const Object& disk) {
   return style == "MBR" ? 1U : 2U;
 }
 
+constexpr Property kDriveLetter = {{.wmi = "DriveLetter"},
+                                   or_null(kText),
+                                   "The drive letter. A shared volume has none.",
+                                   drive_letter};
+
 constexpr Property kStorageHealthProperty = {
     {.wmi = "HealthStatus"},
     one_of(kStorageHealth),
@@ -145,10 +146,7 @@ Value health_of_volume(const Object& volume) {
 constexpr Property kStorageVolumeProperties[] = {
     {{.wmi = "UniqueId"}, kText, "The path that contains the GUID of the volume.", device_path},
     {{.wmi = "Path"}, kText, "The path that contains the GUID of the volume.", device_path},
-    {{.wmi = "DriveLetter"},
-     or_null(kText),
-     "The drive letter. A shared volume has none.",
-     drive_letter},
+    kDriveLetter,
     {{.wmi = "FileSystemLabel"}, kText, "The label of the volume.", volume_label},
     {{.wmi = "FileSystem"}, kText, "NTFS, ReFS or CSVFS.", file_system},
     {{.wmi = "FileSystemType"}, one_of(kFileSystemType), "The file system.", file_system_type},
@@ -180,10 +178,7 @@ constexpr Property kStoragePartitionProperties[] = {
      kText,
      "The GUID of the volume.",
      [](const Object& partition) -> Value { return "{" + guid_of_volume(partition) + "}"; }},
-    {{.wmi = "DriveLetter"},
-     or_null(kText),
-     "The drive letter. A shared volume has none.",
-     drive_letter},
+    kDriveLetter,
     {{.wmi = "AccessPaths"},
      many(kText),
      "The mount point, and the path with the GUID of the volume.",
@@ -258,10 +253,7 @@ constexpr Property kStorageDiskProperties[] = {
        return use_of(disk) == kMountedUse ? disk.key : "Integrated";
      }},
     {{.wmi = "UniqueId"}, kText, "The GUID again.", guid_of_disk},
-    {{.wmi = "SerialNumber"},
-     kText,
-     "The GUID of the volume.",
-     [](const Object& disk) -> Value { return guid_of_volume(disk); }},
+    {{.wmi = "SerialNumber"}, kText, "The GUID of the volume.", volume_guid},
     {{.wmi = "OperationalStatus"},
      kText,
      "Online or Offline.",
@@ -286,10 +278,7 @@ constexpr Property kPhysicalDiskProperties[] = {
      "The number of the disk.",
      [](const Object& disk) -> Value { return std::to_string(disk.part); }},
     constant({.wmi = "FriendlyName"}, kText, "failsim disk"),
-    {{.wmi = "SerialNumber"},
-     kText,
-     "The GUID of the volume.",
-     [](const Object& disk) -> Value { return guid_of_volume(disk); }},
+    {{.wmi = "SerialNumber"}, kText, "The GUID of the volume.", volume_guid},
     {{.wmi = "Size"}, kUint64, "The size in bytes.", in_units<total_bytes>},
     kStorageHealthProperty,
     constant({.wmi = "OperationalStatus"}, kText, "OK"),

@@ -88,10 +88,8 @@ class DerivedClasses {
                             get});
     };
     add_field(declared.key, [](const Object& one) -> Value { return one.record->key; });
-    properties.push_back({{"node"},
-                          reference_to(kNode),
-                          "The computer that has the record.",
-                          [](const Object& one) -> Value { return one.node->name(); }});
+    properties.push_back(
+        {{"node"}, reference_to(kNode), "The computer that has the record.", name_of_node});
     for (std::size_t i = 0; i < declared.fields.size(); ++i)
       add_field(declared.fields[i], kFieldGetters.at(i));
     constexpr std::size_t kMostShown = 6;

@@ -75,10 +75,7 @@ Objects list_assigned_memory(const Snapshot& snapshot) {
 }
 
 constexpr Property kAssignedMemoryProperties[] = {
-    {{.wmi = "SystemName"},
-     kText,
-     "The GUID of the VM.",
-     [](const Object& memory) -> Value { return memory.group->vm_id(); }},
+    {{.wmi = "SystemName"}, kText, "The GUID of the VM.", guid_of_vm},
     {{.wmi = "NumberOfBlocks"},
      kUint64,
      "The assigned memory in MiB.",

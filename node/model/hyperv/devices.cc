@@ -63,8 +63,7 @@ Value drive_name(const Object& drive) {
 }
 
 Value drive_path(const Object& drive) {
-  const std::string path = path_in(drive_row(drive), *drive.group);
-  return path.empty() ? Value() : path;
+  return null_if_empty(path_in(drive_row(drive), *drive.group));
 }
 
 Value drive_file(const Object& drive) {
@@ -326,10 +325,7 @@ constexpr Property kCheckpointProperties[] = {
      [](const Object& checkpoint) {
        return instance_id(checkpoint, "\\" + checkpoint_row(checkpoint).id());
      }},
-    {{.wmi = "VirtualSystemIdentifier"},
-     kText,
-     "The GUID of the VM.",
-     [](const Object& checkpoint) -> Value { return checkpoint.group->vm_id(); }},
+    {{.wmi = "VirtualSystemIdentifier"}, kText, "The GUID of the VM.", guid_of_vm},
     constant({.wmi = "VirtualSystemType"}, kText, "Microsoft:Hyper-V:Snapshot:Realized"),
     constant({.json = "system_file_bytes", .cmdlet = "SizeOfSystemFiles"}, kSint64, "65536"),
     {{.json = "drives"}, many(embedded(kDrive)), "The drives that the VM had.", checkpoint_drives},
@@ -401,10 +397,6 @@ ServiceStatus application_status(const Object& service) {
   return {"ApplicationCritical", "Application Critical"};
 }
 
-Value unless_empty(std::string_view text) {
-  return text.empty() ? Value() : text;
-}
-
 constexpr Property kIntegrationServiceProperties[] = {
     kVmOfPart,
     {{.json = "id", .cmdlet = "Id"},
@@ -433,15 +425,15 @@ constexpr Property kIntegrationServiceProperties[] = {
     {{.json = "operational_status", .cmdlet = "PrimaryOperationalStatus"},
      or_null(kText),
      "The same status as one word.",
-     [](const Object& service) { return unless_empty(service_status(service).word); }},
+     [](const Object& service) { return null_if_empty(service_status(service).word); }},
     {{.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"},
      or_null(kText),
      "The health of the guest's applications, which only a working Heartbeat service reports.",
-     [](const Object& service) { return unless_empty(application_status(service).word); }},
+     [](const Object& service) { return null_if_empty(application_status(service).word); }},
     {{.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
      or_null(kText),
      "The same health in words.",
-     [](const Object& service) { return unless_empty(application_status(service).description); }},
+     [](const Object& service) { return null_if_empty(application_status(service).description); }},
 };
 constexpr std::string_view kIntegrationServiceColumns[] = {"vm", "name", "is_enabled", "status"};
 

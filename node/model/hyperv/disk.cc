@@ -93,11 +93,7 @@ constexpr auto kDiskProperties = with_passive<passive::Part::kDisk, settings_of_
     {{.json = "volume"},
      or_null(reference_to(kVolume)),
      "The volume that the disk is on.",
-     [](const Object& disk) {
-       return volume_of_path(disk.state(), disk.key).empty()
-                  ? Value()
-                  : volume_of_path(disk.state(), disk.key);
-     }},
+     [](const Object& disk) { return null_if_empty(volume_of_path(disk.state(), disk.key)); }},
     {{.json = "id", .cmdlet = "DiskIdentifier"},
      kText,
      "A GUID that is derived from the path.",

@@ -37,10 +37,6 @@ Value intrinsic_items(const Object& exchange) {
   return instances;
 }
 
-Value guid_of_vm(const Object& part) {
-  return part.group->vm_id();
-}
-
 constexpr Property kExchangeProperties[] = {
     {{.wmi = "SystemName"}, kText, "The GUID of the VM.", guid_of_vm},
     {{.wmi = "GuestIntrinsicExchangeItems"},

@@ -30,10 +30,7 @@ Value summary_of_guest(const Object& vm, Value value) {
 constexpr std::string_view kNoPercentage = "2147483647";
 
 constexpr Property kSummaryProperties[] = {
-    {{.wmi = "Name"},
-     kText,
-     "The GUID of the VM.",
-     [](const Object& vm) -> Value { return vm.group->vm_id(); }},
+    {{.wmi = "Name"}, kText, "The GUID of the VM.", guid_of_vm},
     {{.wmi = "ElementName"}, kText, "The `label` of the VM.", vm_label},
     {{.wmi = "CreationTime"},
      or_null(kTime),

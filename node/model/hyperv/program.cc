@@ -39,9 +39,7 @@ constexpr Property kProgramRunProperties[] = {
     {{.json = "end_time"},
      or_null(kTime),
      "When the program ended; null until then, or if nobody recorded that.",
-     [](const Object& run) {
-       return program_run(run).end_ns == 0 ? Value() : program_run(run).end_ns;
-     }},
+     [](const Object& run) { return null_if_zero(program_run(run).end_ns); }},
     {{.json = "exit_code"},
      or_null(kSint32),
      "The exit code. A signal counts as 128 plus its number.",

@@ -28,13 +28,9 @@ Value switch_adapters(const Object& one) {
   return chosen.empty() ? std::vector{adapter_description(networks.front())} : chosen;
 }
 
-Value node_of_switch(const Object& one) {
-  return one.node->name();
-}
-
 constexpr Property kSwitchProperties[] = {
     {{.json = "name", .wmi = "ElementName"}, kText, "The name of the switch.", switch_name},
-    {{.json = "node"}, reference_to(kNode), "The node that has the switch.", node_of_switch},
+    {{.json = "node"}, reference_to(kNode), "The node that has the switch.", name_of_node},
     {{.json = "id", .wmi = "Name", .cmdlet = "Id"},
      kText,
      "A GUID that is derived from the names of the node and the switch.",
@@ -111,7 +107,7 @@ const Class kSwitch = {
     .wmi = {kVirtualization, "Msvm_VirtualEthernetSwitch", kSystemKeys},
     .comparison = {.term = "virtual switch",
                    .derived = "used_queues used_virtual_functions",
-                   .owner = node_of_switch,
+                   .owner = name_of_node,
                    .is_named_by_owner = true},
 };
 

@@ -125,10 +125,7 @@ constexpr Property kVmProperties[] = {
      kText,
      "The name that Hyper-V shows. An imported copy shares it with its original.",
      vm_label},
-    {{.json = "vm_id", .wmi = "Name"},
-     kText,
-     "The GUID of the VM.",
-     [](const Object& vm) -> Value { return vm.group->vm_id(); }},
+    {{.json = "vm_id", .wmi = "Name"}, kText, "The GUID of the VM.", guid_of_vm},
     {{.json = "state", .scenario = "state"},
      one_of(kVmState),
      "The state of the VM.",
@@ -353,6 +350,10 @@ Result<Object> find_vm(const Snapshot& snapshot, const std::string& typed) {
 }
 
 }  // namespace
+
+Value guid_of_vm(const Object& object) {
+  return object.group->vm_id();
+}
 
 Value vm_label(const Object& vm) {
   const std::string& name = vm.group->name();

@@ -60,7 +60,7 @@ constexpr Property kVmHostProperties[] = {
     {{.json = "memory_bytes", .cmdlet = "MemoryCapacity"},
      kSint64,
      "The memory of the node.",
-     [](const Object& host) -> Value { return host.node->memory_bytes(); }},
+     node_memory},
     {{.json = "vm_path", .cmdlet = "VirtualMachinePath"},
      kText,
      "",
