@@ -186,6 +186,10 @@ Value read(const Property& property, const Object& object) {
   return convert(stored_value(*object.snapshot, name, property.stored), property.type);
 }
 
+Value read(const Class& type, std::string_view json_name, const Object& object) {
+  return read(*find_property(type, json_name), object);
+}
+
 Fields read_all(const Object& object) {
   Fields fields;
   fields.reserve(object.type->properties.size());

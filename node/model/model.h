@@ -123,6 +123,10 @@ constexpr Property writable(Property property, Setter set) {
 constexpr Property stored(Names names, Type type, std::string_view property) {
   return {names, type, {}, nullptr, property};
 }
+// The stored property has the name of the PowerShell member, or else the WMI name.
+constexpr Property stored(Names names, Type type) {
+  return stored(names, type, names.cmdlet.empty() ? names.wmi : names.cmdlet);
+}
 constexpr Property constant(Names names, Type type, std::string_view value) {
   return {names, type, {}, nullptr, {}, value};
 }
@@ -211,6 +215,8 @@ const Property* find_property(const Class& type, std::string_view json_name);
 Result<Object> find_object(const Class& type, const Snapshot& snapshot, const std::string& key);
 
 Value read(const Property& property, const Object& object);
+// Reads a property of `type` that is known to exist, from the rows of any object that has them.
+Value read(const Class& type, std::string_view json_name, const Object& object);
 // Returns the properties that have a JSON name.
 Fields read_all(const Object& object);
 std::string_view help_of(const Class& type, const Property& property);

@@ -48,15 +48,14 @@ Value groups_in_rule(const Object& rule) {
 
 constexpr Property kRuleProperties[] = {
     {{.json = "name", .wmi = "Name"}, kText, "The name of the rule.", key_of},
-    stored({.json = "type", .wmi = "RuleType", .cmdlet = "RuleType"}, one_of(kRuleType),
-           "RuleType"),
+    stored({.json = "type", .wmi = "RuleType", .cmdlet = "RuleType"}, one_of(kRuleType)),
     {{.json = "groups", .wmi = "Groups", .cmdlet = "Groups"},
      many(kText),
      "",
      groups_in_rule,
      "Groups"},
     stored({.json = "volumes", .cmdlet = "ClusterSharedVolumes"}, many(kText), "Volumes"),
-    stored({.json = "enabled", .wmi = "Enabled", .cmdlet = "Enabled"}, kUint32, "Enabled"),
+    stored({.json = "enabled", .wmi = "Enabled", .cmdlet = "Enabled"}, kUint32),
     kIsCreated<ObjectKind::kAffinityRule>,
 };
 constexpr std::string_view kRuleColumns[] = {"name", "type", "groups", "enabled"};
@@ -73,12 +72,11 @@ constexpr Property kGroupSetProperties[] = {
     stored({.json = "startup_delay_trigger",
             .wmi = "StartupDelayTrigger",
             .cmdlet = "StartupDelayTrigger"},
-           one_of(kStartupSetting), "StartupDelayTrigger"),
-    stored({.json = "startup_count", .wmi = "StartupCount", .cmdlet = "StartupCount"}, kUint32,
-           "StartupCount"),
-    stored({.json = "is_global", .wmi = "IsGlobal", .cmdlet = "IsGlobal"}, kFlag, "IsGlobal"),
+           one_of(kStartupSetting)),
+    stored({.json = "startup_count", .wmi = "StartupCount", .cmdlet = "StartupCount"}, kUint32),
+    stored({.json = "is_global", .wmi = "IsGlobal", .cmdlet = "IsGlobal"}, kFlag),
     stored({.json = "startup_delay_seconds", .wmi = "StartupDelay", .cmdlet = "StartupDelay"},
-           kUint32, "StartupDelay"),
+           kUint32),
     kIsCreated<ObjectKind::kGroupSet>,
 };
 constexpr std::string_view kGroupSetColumns[] = {"name", "groups", "providers",

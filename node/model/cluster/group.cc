@@ -76,8 +76,8 @@ constexpr Property kGroupProperties[] = {
      "The node that owns the group.",
      group_owner},
     stored({.json = "status_information", .wmi = "StatusInformation", .scenario = "status"},
-           one_of(kGroupStatus), "StatusInformation"),
-    stored({.json = "priority", .wmi = "Priority"}, kUint32, "Priority"),
+           one_of(kGroupStatus)),
+    stored({.json = "priority", .wmi = "Priority"}, kUint32),
     {{.json = "has_vm"},
      kFlag,
      "True if the group contains a VM.",
@@ -104,10 +104,10 @@ constexpr Property kGroupProperties[] = {
     constant({.json = "update_domain", .cmdlet = "UpdateDomain"}, kUint32, "0"),
     constant({.json = "default_owner", .cmdlet = "DefaultOwner"}, kUint32, "4294967295"),
     constant({.json = "placement_options", .cmdlet = "PlacementOptions"}, kUint32, "0"),
-    stored({.wmi = "FailbackWindowEnd"}, kSint32, "FailbackWindowEnd"),
-    stored({.wmi = "FailbackWindowStart"}, kSint32, "FailbackWindowStart"),
-    stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
-    stored({.wmi = "PreferredSite"}, many(kText), "PreferredSite"),
+    stored({.wmi = "FailbackWindowEnd"}, kSint32),
+    stored({.wmi = "FailbackWindowStart"}, kSint32),
+    stored({.wmi = "PersistentState"}, kFlag),
+    stored({.wmi = "PreferredSite"}, many(kText)),
 };
 
 Result<pb::Request> online_group(const Call& call) {

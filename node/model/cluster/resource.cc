@@ -135,8 +135,8 @@ constexpr Property kResourceProperties[] = {
        return is_witness_disk(resource.state(), resource.key);
      }},
     kClusterOfObject,
-    stored({.wmi = "PersistentState"}, kFlag, "PersistentState"),
-    stored({.wmi = "SeparateMonitor"}, kFlag, "SeparateMonitor"),
+    stored({.wmi = "PersistentState"}, kFlag),
+    stored({.wmi = "SeparateMonitor"}, kFlag),
     {{.json = "monitor_process_id", .wmi = "MonitorProcessId", .cmdlet = "MonitorProcessId"},
      kUint32,
      "A number that a node's resources share unless they have `SeparateMonitor`. No process has "

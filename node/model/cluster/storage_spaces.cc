@@ -92,7 +92,7 @@ Objects list_for_each_node(const Snapshot& snapshot) {
 }
 
 std::string shown_cluster_name(const Snapshot& snapshot) {
-  return read(*find_property(kCluster, "name"), kCluster.list(snapshot).front()).text;
+  return read(kCluster, "name", kCluster.list(snapshot).front()).text;
 }
 
 Objects list_pools(const Snapshot& snapshot) {

@@ -309,7 +309,7 @@ constexpr std::pair<std::string_view, std::string_view> kBindings[] = {
 bool is_uplink(const Object& adapter) {
   const Snapshot of_host = {adapter.state(), nullptr, {}, adapter.node->id()};
   return std::ranges::any_of(kSwitch.list(of_host), [&](const Object& one) {
-    const Value uplinks = read(*find_property(kSwitch, "adapters"), one);
+    const Value uplinks = read(kSwitch, "adapters", one);
     return std::ranges::count(uplinks.items, device_of_adapter(adapter).text, &Value::text) != 0;
   });
 }

@@ -9,10 +9,6 @@
 namespace failsim::model {
 namespace {
 
-Value of_adapter(const Object& port, std::string_view json_name) {
-  return read(*find_property(kAdapter, json_name), port);
-}
-
 template <const Class& kType>
 Objects list_switch_ports(const Snapshot& snapshot) {
   Objects ports = kAdapter.list(snapshot);
@@ -22,12 +18,12 @@ Objects list_switch_ports(const Snapshot& snapshot) {
 
 Objects list_port_vlans(const Snapshot& snapshot) {
   Objects ports = list_switch_ports<kPortVlan>(snapshot);
-  std::erase_if(ports, [](const Object& port) { return of_adapter(port, "vlan").number == 0; });
+  std::erase_if(ports, [](const Object& port) { return read(kAdapter, "vlan", port).number == 0; });
   return ports;
 }
 
 Value switch_paths(const Object& port) {
-  const std::string id = of_adapter(port, "switch_id").text;
+  const std::string id = read(kAdapter, "switch_id", port).text;
   if (id.empty()) return std::vector<std::string>();
   return std::vector{R"(\\)" + group_owner(port).text +
                      R"(\root\virtualization\v2:Msvm_VirtualEthernetSwitch.)" +
@@ -38,7 +34,7 @@ constexpr Property kSwitchPortProperties[] = {
     {{.wmi = "InstanceID"},
      kText,
      "It begins with the InstanceID of the adapter.",
-     [](const Object& port) -> Value { return of_adapter(port, "id").text + R"(\C)"; }},
+     [](const Object& port) -> Value { return read(kAdapter, "id", port).text + R"(\C)"; }},
     {{.wmi = "HostResource"},
      many(kText),
      "The path of the switch, if there is one.",
@@ -46,11 +42,13 @@ constexpr Property kSwitchPortProperties[] = {
     {{.wmi = "LastKnownSwitchName"},
      kText,
      "The name of the switch.",
-     [](const Object& port) { return of_adapter(port, "switch"); }},
+     [](const Object& port) { return read(kAdapter, "switch", port); }},
     {{.wmi = "EnabledState"},
      kUint16,
      "2 if the adapter is connected, and otherwise 3.",
-     [](const Object& port) -> Value { return of_adapter(port, "switch").text.empty() ? 3 : 2; }},
+     [](const Object& port) -> Value {
+       return read(kAdapter, "switch", port).text.empty() ? 3 : 2;
+     }},
     constant({.wmi = "ResourceType"}, kUint16, "33"),
 };
 
@@ -58,11 +56,11 @@ constexpr Property kPortVlanProperties[] = {
     {{.wmi = "InstanceID"},
      kText,
      "It begins with the InstanceID of the switch port.",
-     [](const Object& port) -> Value { return of_adapter(port, "id").text + R"(\C\VLAN)"; }},
+     [](const Object& port) -> Value { return read(kAdapter, "id", port).text + R"(\C\VLAN)"; }},
     {{.wmi = "AccessVlanId"},
      kUint16,
      "The VLAN.",
-     [](const Object& port) { return of_adapter(port, "vlan"); }},
+     [](const Object& port) { return read(kAdapter, "vlan", port); }},
     constant({.wmi = "OperationMode"}, kUint32, "1"),
 };
 constexpr Association kPortVlanAssociations[] = {
@@ -97,7 +95,7 @@ Objects list_assigned_processors(const Snapshot& snapshot) {
   add({.type = nullptr, .snapshot = &snapshot, .key = ""},
       parse_count(kLogicalProcessors, 1, 0xFFFF).value());
   for (const Object& vm : list_assigned_memory(snapshot))
-    add(vm, read(*find_property(kVmProcessor, "count"), vm).number);
+    add(vm, read(kVmProcessor, "count", vm).number);
   return all;
 }
 

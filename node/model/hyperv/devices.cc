@@ -282,7 +282,7 @@ Object hardware_at(const Object& checkpoint) {
 }
 
 Value at_checkpoint(const Object& checkpoint, std::string_view property) {
-  return read(*find_property(kHardware, property), hardware_at(checkpoint));
+  return read(kHardware, property, hardware_at(checkpoint));
 }
 
 Value checkpoint_drives(const Object& checkpoint) {

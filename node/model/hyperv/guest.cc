@@ -70,9 +70,7 @@ constexpr Property kGuestHeartbeatProperties[] = {
     {{.wmi = "OperationalStatus"},
      many(kUint16),
      "The `heartbeat` of the VM.",
-     [](const Object& vm) -> Value {
-       return std::vector{read(*find_property(kVm, "heartbeat"), vm)};
-     }},
+     [](const Object& vm) -> Value { return std::vector{read(kVm, "heartbeat", vm)}; }},
     constant({.wmi = "ElementName"}, kText, "Heartbeat"),
 };
 

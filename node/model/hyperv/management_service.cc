@@ -57,14 +57,12 @@ constexpr Property kSummaryProperties[] = {
      kUint64,
      "The memory that the VM uses, in MB.",
      [](const Object& vm) -> Value {
-       return read(*find_property(kVm, "assigned_memory_bytes"), vm).number / kMebibyte;
+       return read(kVm, "assigned_memory_bytes", vm).number / kMebibyte;
      }},
     {{.wmi = "Heartbeat"},
      or_null(kUint16),
      "The status of the heartbeat of a running guest.",
-     [](const Object& vm) {
-       return summary_of_guest(vm, read(*find_property(kVm, "heartbeat"), vm));
-     }},
+     [](const Object& vm) { return summary_of_guest(vm, read(kVm, "heartbeat", vm)); }},
     {{.wmi = "UpTime"},
      kUint64,
      "The `OnTimeInMilliseconds` of the VM.",
@@ -169,11 +167,11 @@ constexpr Property kManagementSettingsProperties[] = {
     {{.wmi = "DefaultExternalDataRoot"},
      kText,
      "The folder for new VMs.",
-     [](const Object& host) { return read(*find_property(kVmHost, "vm_path"), host); }},
+     [](const Object& host) { return read(kVmHost, "vm_path", host); }},
     {{.wmi = "DefaultVirtualHardDiskPath"},
      kText,
      "The folder for new disks.",
-     [](const Object& host) { return read(*find_property(kVmHost, "disk_path"), host); }},
+     [](const Object& host) { return read(kVmHost, "disk_path", host); }},
 };
 
 }  // namespace

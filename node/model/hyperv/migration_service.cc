@@ -112,8 +112,8 @@ constexpr Method kMigrationServiceMethods[] = {
 
 constexpr Property kMigrationServiceSettingsProperties[] = {
     constant({.wmi = "InstanceID"}, kText, "failsim:service"),
-    stored({.wmi = "EnableVirtualSystemMigration"}, kFlag, "EnableVirtualSystemMigration"),
-    stored({.wmi = "EnableCompression"}, kFlag, "EnableCompression"),
+    stored({.wmi = "EnableVirtualSystemMigration"}, kFlag),
+    stored({.wmi = "EnableCompression"}, kFlag),
     stored({.wmi = "MaximumActiveStorageMigration"}, kUint32, "MaximumStorageMigrations"),
     {{.wmi = "MaximumActiveVirtualSystemMigration"},
      kUint32,
