@@ -47,4 +47,17 @@ Value embed(const Class& type, Object object) {
   return read_all(object);
 }
 
+Value embed_all(const Objects& objects) {
+  std::vector<Value> list;
+  list.reserve(objects.size());
+  for (const Object& object : objects) list.emplace_back(read_all(object));
+  return list;
+}
+
+Objects objects_named(const Class& type, const Snapshot& snapshot, std::vector<std::string> keys) {
+  Objects objects;
+  for (std::string& key : keys) objects.push_back({&type, &snapshot, std::move(key)});
+  return objects;
+}
+
 }  // namespace failsim::model

@@ -144,6 +144,8 @@ Objects migration_objects(const Class& type, const Snapshot& snapshot);
 // Returns the properties of an embedded object that reads the same rows as `object`.
 Value embed(const Class& type, Object object);
 
+// Returns the objects as a list of embedded objects.
+Value embed_all(const Objects& objects);
 // Returns how long the migration or job has run, without its time in the queue.
 Duration migration_elapsed(const Object& migration);
 // These return a percentage: for a migration or job, and for the latest migration of a VM.
@@ -179,6 +181,17 @@ Objects host_objects(const Snapshot& snapshot) {
   const pb::Node& node = host_of(snapshot);
   return {{.type = &kType, .snapshot = &snapshot, .key = node.name(), .node = &node}};
 }
+
+// Class::list for a class that shows the objects of `kSource` with other properties.
+template <const Class& kType, const Class& kSource>
+Objects list_as(const Snapshot& snapshot) {
+  Objects objects = kSource.list(snapshot);
+  for (Object& object : objects) object.type = &kType;
+  return objects;
+}
+
+// Returns objects that have only a key.
+Objects objects_named(const Class& type, const Snapshot& snapshot, std::vector<std::string> keys);
 
 // The values kFirst to kLast, for an Enum.
 template <std::uint32_t kFirst, std::uint32_t kLast>

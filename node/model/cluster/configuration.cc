@@ -13,11 +13,7 @@ namespace {
 
 template <const Class& kType>
 Objects list_configuration(const Snapshot& snapshot) {
-  Objects objects;
-  for (std::string& name : configuration_names(snapshot.state, *kType.stored)) {
-    objects.push_back({&kType, &snapshot, std::move(name)});
-  }
-  return objects;
+  return objects_named(kType, snapshot, configuration_names(snapshot.state, *kType.stored));
 }
 
 constexpr std::string_view kRuleTypeNames[] = {"SameFaultDomain", "SameNode",

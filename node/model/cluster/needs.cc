@@ -62,19 +62,13 @@ constexpr Property kDependencyProperties[] = {
 };
 constexpr std::string_view kDependencyColumns[] = {"name", "are_met"};
 
-Objects list_dependencies(const Snapshot& snapshot) {
-  Objects groups = kGroup.list(snapshot);
-  for (Object& group : groups) group.type = &kDependencies;
-  return groups;
-}
-
 }  // namespace
 
 const Class kDependencies = {
     .name = "dependencies",
     .schema = "Dependencies",
     .help = "The nodes, volumes, switches, networks and other groups that one group needs.",
-    .list = list_dependencies,
+    .list = list_as<kDependencies, kGroup>,
     .properties = kDependencyProperties,
     .columns = kDependencyColumns,
     .comparison = kNotCompared,

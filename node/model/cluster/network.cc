@@ -31,12 +31,6 @@ Objects interfaces_on(const Object& network) {
   return interfaces;
 }
 
-Value embedded_interfaces(const Object& network) {
-  std::vector<Value> interfaces;
-  for (const Object& one : interfaces_on(network)) interfaces.emplace_back(read_all(one));
-  return interfaces;
-}
-
 Value network_address(const Object& network) {
   Object interface = network;
   interface.node = &*network.state().nodes().begin()->second;
@@ -55,7 +49,7 @@ constexpr Property kNetworkProperties[] = {
     {{.json = "interfaces"},
      many(embedded(kInterface)),
      "The interface of each node.",
-     embedded_interfaces},
+     [](const Object& network) { return embed_all(interfaces_on(network)); }},
     kDerivedId,
     stored({.json = "role", .wmi = "Role", .cmdlet = "Role"}, one_of(kNetworkRole)),
     {{.json = "address", .wmi = "Address", .cmdlet = "Address"},

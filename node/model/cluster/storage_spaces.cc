@@ -70,11 +70,8 @@ std::uint64_t pool_footprint(const Object& disk) {
 }
 
 Objects list_virtual_disks(const Snapshot& snapshot) {
-  Objects disks;
-  if (!has_pool(snapshot.state)) return disks;
-  for (const std::string& name : volume_names(snapshot.state))
-    disks.push_back({&kStorageVirtualDisk, &snapshot, name});
-  return disks;
+  if (!has_pool(snapshot.state)) return {};
+  return objects_named(kStorageVirtualDisk, snapshot, volume_names(snapshot.state));
 }
 
 template <const Class& kType, int kPerNode>

@@ -143,11 +143,7 @@ constexpr Property kVolumeProperties[] = {
 constexpr std::string_view kVolumeColumns[] = {"name", "state", "owner_node", "used_bytes"};
 
 Objects list_volumes(const Snapshot& snapshot) {
-  Objects volumes;
-  for (std::string& name : volume_names(snapshot.state)) {
-    volumes.push_back({&kVolume, &snapshot, std::move(name)});
-  }
-  return volumes;
+  return objects_named(kVolume, snapshot, volume_names(snapshot.state));
 }
 
 Result<Object> find_volume(const Snapshot& snapshot, const std::string& typed) {

@@ -17,10 +17,7 @@ Objects list_namespaces(const Snapshot& snapshot) {
     const std::string_view below = type->wmi.space.substr(parent.size());
     names.insert(below.substr(0, below.find('/')));
   }
-  Objects namespaces;
-  for (const std::string_view name : names)
-    namespaces.push_back({&kType, &snapshot, std::string(name)});
-  return namespaces;
+  return objects_named(kType, snapshot, std::vector<std::string>(names.begin(), names.end()));
 }
 
 constexpr Property kNamespaceProperties[] = {

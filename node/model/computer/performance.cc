@@ -85,12 +85,6 @@ constexpr Property kDiskCounters[] = {
     idle_counter("SplitIOPerSec"),
 };
 
-Objects list_volume_counters(const Snapshot& snapshot) {
-  Objects volumes = kVolume.list(snapshot);
-  for (Object& volume : volumes) volume.type = &kVolumePerformance;
-  return volumes;
-}
-
 }  // namespace
 
 const Class kProcessorPerformance = {
@@ -130,7 +124,7 @@ const Class kDiskPerformance = {
 
 const Class kVolumePerformance = {
     .help = "The I/O on a Cluster Shared Volume.",
-    .list = list_volume_counters,
+    .list = list_as<kVolumePerformance, kVolume>,
     .properties = kVolumeCounters,
     .wmi = {kCimv2, "Win32_PerfFormattedData_CsvFsPerfProvider_ClusterCSVFileSystem", kNameKey},
 };

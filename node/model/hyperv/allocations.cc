@@ -9,15 +9,8 @@
 namespace failsim::model {
 namespace {
 
-template <const Class& kType>
-Objects list_switch_ports(const Snapshot& snapshot) {
-  Objects ports = kAdapter.list(snapshot);
-  for (Object& port : ports) port.type = &kType;
-  return ports;
-}
-
 Objects list_port_vlans(const Snapshot& snapshot) {
-  Objects ports = list_switch_ports<kPortVlan>(snapshot);
+  Objects ports = list_as<kPortVlan, kAdapter>(snapshot);
   std::erase_if(ports, [](const Object& port) { return read(kAdapter, "vlan", port).number == 0; });
   return ports;
 }
@@ -134,7 +127,7 @@ const Class kAssignedProcessor = {
 
 const Class kSwitchPort = {
     .help = "The connection of a VM's network adapter to a virtual switch.",
-    .list = list_switch_ports<kSwitchPort>,
+    .list = list_as<kSwitchPort, kAdapter>,
     .properties = kSwitchPortProperties,
     .wmi = {kVirtualization,
             "Msvm_EthernetPortAllocationSettingData",

@@ -286,10 +286,7 @@ Value at_checkpoint(const Object& checkpoint, std::string_view property) {
 }
 
 Value checkpoint_drives(const Object& checkpoint) {
-  std::vector<Value> drives;
-  for (const Object& drive : drives_of(hardware_at(checkpoint)))
-    drives.emplace_back(read_all(drive));
-  return drives;
+  return embed_all(drives_of(hardware_at(checkpoint)));
 }
 
 constexpr Property kCheckpointProperties[] = {

@@ -28,9 +28,7 @@ Value option(const Object& object) {
 
 template <Objects (*kParts)(const Object&)>
 Value embed_parts(const Object& hardware) {
-  std::vector<Value> parts;
-  for (const Object& part : kParts(hardware)) parts.emplace_back(read_all(part));
-  return parts;
+  return embed_all(kParts(hardware));
 }
 
 std::uint64_t startup_memory(const Object& object) {
@@ -219,6 +217,12 @@ Value bios_serial_number(const Object& hardware) {
 constexpr Property serial_number(std::string_view name) {
   return {
       {.wmi = name}, kText, "Digits that are derived from the GUID of the VM.", bios_serial_number};
+}
+
+template <Getter kList, std::size_t kIndex>
+Value vm_status_item(const Object& vm) {
+  const Value list = kList(vm);
+  return kIndex < list.items.size() ? list.items[kIndex] : Value();
 }
 
 constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_of_vm>({
@@ -439,12 +443,30 @@ constexpr auto kHardwareProperties = with_passive<passive::Part::kVm, settings_o
      [](const Object& hardware) {
        return is_replicated(hardware) ? embed(kVmReplication, hardware) : Value();
      }},
-    kVmStatusNames,
-    kVmPrimaryStatus,
-    kVmPrimaryStatusText,
-    kVmStatusTexts,
-    kVmSecondaryStatus,
-    kVmSecondaryStatusText,
+    {{.json = "operational_status", .cmdlet = "OperationalStatus"},
+     many(kText),
+     "The primary status, and the secondary status if there is one.",
+     vm_status_names},
+    {{.json = "primary_status", .cmdlet = "PrimaryOperationalStatus"},
+     kText,
+     "Ok, or Degraded without storage.",
+     vm_status_item<vm_status_names, 0>},
+    {{.json = "primary_status_text", .cmdlet = "PrimaryStatusDescription"},
+     kText,
+     "The primary status in words.",
+     vm_status_item<vm_status_texts, 0>},
+    {{.json = "status_texts", .cmdlet = "StatusDescriptions"},
+     many(kText),
+     "The operational status in words.",
+     vm_status_texts},
+    {{.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"},
+     or_null(kText),
+     "CriticalIoError, MigratingVirtualMachine, MergingDisks or WaitingToStart.",
+     vm_status_item<vm_status_names, 1>},
+    {{.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
+     or_null(kText),
+     "The secondary status in words.",
+     vm_status_item<vm_status_texts, 1>},
     constant({.json = "fibre_channel_adapters", .cmdlet = "FibreChannelHostBusAdapters"},
              many(kText), ""),
     constant({.json = "is_deleted", .cmdlet = "IsDeleted"}, kFlag, "false"),

@@ -121,12 +121,6 @@ constexpr Property kVmHostProperties[] = {
 };
 constexpr std::string_view kVmHostColumns[] = {"name", "memory_bytes", "migrates", "vm_path"};
 
-Objects list_vm_hosts(const Snapshot& snapshot) {
-  Objects hosts = kNode.list(snapshot);
-  for (Object& host : hosts) host.type = &kVmHost;
-  return hosts;
-}
-
 }  // namespace
 
 const Class kVmHost = {
@@ -134,7 +128,7 @@ const Class kVmHost = {
     .schema = "VmHost",
     .cmdlet = "VMHost",
     .help = "The Hyper-V settings of a node.",
-    .list = list_vm_hosts,
+    .list = list_as<kVmHost, kNode>,
     .properties = kVmHostProperties,
     .columns = kVmHostColumns,
     .stored = ObjectKind::kNode,

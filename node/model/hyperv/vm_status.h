@@ -16,12 +16,6 @@ Value vm_status_codes(const Object& vm);
 Value vm_status_names(const Object& vm);
 Value vm_status_texts(const Object& vm);
 
-template <Getter kList, std::size_t kIndex>
-Value vm_status_item(const Object& vm) {
-  const Value list = kList(vm);
-  return kIndex < list.items.size() ? list.items[kIndex] : Value();
-}
-
 inline constexpr Property kVmHealthState = {
     {.wmi = "HealthState"},
     kUint16,
@@ -36,36 +30,5 @@ inline constexpr Property kVmStatusDescriptions = {{.wmi = "StatusDescriptions"}
                                                    many(kText),
                                                    "The operational status in words.",
                                                    vm_status_texts};
-
-inline constexpr Property kVmStatusNames = {
-    {.json = "operational_status", .cmdlet = "OperationalStatus"},
-    many(kText),
-    "The primary status, and the secondary status if there is one.",
-    vm_status_names};
-inline constexpr Property kVmPrimaryStatus = {
-    {.json = "primary_status", .cmdlet = "PrimaryOperationalStatus"},
-    kText,
-    "Ok, or Degraded without storage.",
-    vm_status_item<vm_status_names, 0>};
-inline constexpr Property kVmPrimaryStatusText = {
-    {.json = "primary_status_text", .cmdlet = "PrimaryStatusDescription"},
-    kText,
-    "The primary status in words.",
-    vm_status_item<vm_status_texts, 0>};
-inline constexpr Property kVmStatusTexts = {
-    {.json = "status_texts", .cmdlet = "StatusDescriptions"},
-    many(kText),
-    "The operational status in words.",
-    vm_status_texts};
-inline constexpr Property kVmSecondaryStatus = {
-    {.json = "secondary_status", .cmdlet = "SecondaryOperationalStatus"},
-    or_null(kText),
-    "CriticalIoError, MigratingVirtualMachine, MergingDisks or WaitingToStart.",
-    vm_status_item<vm_status_names, 1>};
-inline constexpr Property kVmSecondaryStatusText = {
-    {.json = "secondary_status_text", .cmdlet = "SecondaryStatusDescription"},
-    or_null(kText),
-    "The secondary status in words.",
-    vm_status_item<vm_status_texts, 1>};
 
 }  // namespace failsim::model
