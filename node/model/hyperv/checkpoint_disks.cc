@@ -8,15 +8,15 @@ namespace failsim::model {
 namespace {
 
 // Returns the checkpoint with this ID, followed by its ancestors.
-std::vector<const pb::Checkpoint*> apply_cache_of(const pb::Hardware& hardware, std::string id) {
-  std::vector<const pb::Checkpoint*> apply_cache;
+std::vector<const pb::Checkpoint*> lineage_of(const pb::Hardware& hardware, std::string id) {
+  std::vector<const pb::Checkpoint*> lineage;
   // A parent is older than its children, and the oldest checkpoint comes first.
   for (int i = hardware.checkpoints_size() - 1; i >= 0; --i) {
     if (hardware.checkpoints(i).id() != id) continue;
-    apply_cache.push_back(&hardware.checkpoints(i));
+    lineage.push_back(&hardware.checkpoints(i));
     id = hardware.checkpoints(i).parent();
   }
-  return apply_cache;
+  return lineage;
 }
 
 // C:\web.vhdx becomes C:\web_ID.avhdx.
@@ -33,7 +33,7 @@ std::string layer_after(const pb::Vm& vm, const pb::Hardware& hardware, const st
   const auto has_base = [&](const pb::Drive& drive) {
     return !drive.is_dvd() && path_in(drive, vm) == base;
   };
-  for (const pb::Checkpoint* checkpoint : apply_cache_of(hardware, id)) {
+  for (const pb::Checkpoint* checkpoint : lineage_of(hardware, id)) {
     if (std::ranges::any_of(checkpoint->settings().drives(), has_base)) {
       return layer_path(base, *checkpoint);
     }
@@ -48,7 +48,7 @@ std::string written_disk(const pb::Vm& vm, const pb::Hardware& hardware, const s
 }
 
 std::vector<CheckpointDisk> checkpoint_disks(const pb::Vm& vm, const pb::Hardware& hardware) {
-  const auto in_use = apply_cache_of(hardware, hardware.current_checkpoint());
+  const auto in_use = lineage_of(hardware, hardware.current_checkpoint());
   std::vector<CheckpointDisk> disks;
   for (const pb::Checkpoint& checkpoint : hardware.checkpoints()) {
     for (const pb::Drive& drive : checkpoint.settings().drives()) {
