@@ -36,15 +36,7 @@ struct Record {
   bool flag(std::string_view field) const;
 };
 
-// The records of one computer, with the built-in ones, and with every field filled in.
-class Reader {
- public:
-  virtual ~Reader() = default;
-  virtual std::optional<Record> find(std::string_view type, std::string_view key) const = 0;
-  // Returns the records whose keys begin with `prefix`: the built-in ones, and then the others in
-  // the order of their creation.
-  virtual std::vector<Record> list(std::string_view type, std::string_view prefix) const = 0;
-};
+class RecordSet;  // record_set.h
 
 struct Field {
   std::string_view name = {};
@@ -100,7 +92,7 @@ struct RecordClass {
   bool is_fixed = false;  // Only the built-in keys exist.
 
   // Judges a written record. `after` has the records as they are if the whole batch is accepted.
-  std::optional<Error> (*check)(const Record& record, const Reader& after) = nullptr;
+  std::optional<Error> (*check)(const Record& record, const RecordSet& after) = nullptr;
   // A valid record for tests. A fixed class, or one whose defaults are not valid, needs its own.
   // The tests replace each `#` in it with 1 and with 2 to get two records.
   BuiltIn example = {"example#"};

@@ -12,16 +12,18 @@
 
 namespace failsim::records {
 
-class RecordSet final : public Reader {
+class RecordSet {
  public:
   struct Usage {
     std::size_t records = 0;
     std::size_t bytes = 0;  // This counts the keys, and the fields as JSON.
   };
 
-  // `type` must be the name of a record class.
-  std::optional<Record> find(std::string_view type, std::string_view key) const override;
-  std::vector<Record> list(std::string_view type, std::string_view prefix) const override;
+  // These include the built-in records, and fill in every field. `type` must name a record class.
+  std::optional<Record> find(std::string_view type, std::string_view key) const;
+  // Returns the records whose keys begin with `prefix`: the built-in ones, and then the others in
+  // the order of their creation.
+  std::vector<Record> list(std::string_view type, std::string_view prefix) const;
 
   // These return only what was written. A pointer is valid until its record is changed.
   const Record* stored(std::string_view type, std::string_view key) const;

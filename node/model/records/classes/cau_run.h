@@ -26,7 +26,7 @@ inline constexpr Field kFields[] = {
     {.name = "UpdatedNodes", .type = many(kText), .help = "The node of each installed update."},
 };
 
-inline std::optional<Error> check(const Record& record, const Reader& /*after*/) {
+inline std::optional<Error> check(const Record& record, const RecordSet& /*after*/) {
   if (record.key.size() <= 9 && record.key.find_first_not_of("0123456789") == std::string::npos)
     return std::nullopt;
   return Error{Code::kInvalidParameter,

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cluster/base/unicode.h"
-#include "node/model/records/record_class.h"
+#include "node/model/records/record_set.h"
 
 namespace failsim::records::net_adapter_setting {
 
@@ -53,7 +53,7 @@ inline constexpr Field kFields[] = {
     setting("RssProfile", kText, "How RSS chooses processors."),
 };
 
-inline std::optional<Error> check(const Record& adapter, const Reader& after) {
+inline std::optional<Error> check(const Record& adapter, const RecordSet& after) {
   if (adapter.key.find_first_not_of("0123456789") != std::string::npos || adapter.key[0] == '0')
     return Error{Code::kInvalidParameter, "The key of an adapter has to be a number above 0.", ""};
   for (const Record& other : after.list("NetAdapterSetting", "")) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "node/model/records/record_class.h"
+#include "node/model/records/record_set.h"
 
 namespace failsim::records::net_nat_static_mapping {
 
@@ -16,7 +16,7 @@ inline constexpr Field kFields[] = {
 };
 
 // Clients choose the next free number, so a duplicate is a conflict after which they try again.
-inline std::optional<Error> check(const Record& record, const Reader& after) {
+inline std::optional<Error> check(const Record& record, const RecordSet& after) {
   for (const Record& other : after.list("NetNatStaticMapping", "")) {
     if (other.key != record.key &&
         other.number("StaticMappingID") == record.number("StaticMappingID")) {

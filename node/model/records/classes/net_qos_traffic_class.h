@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "node/model/records/record_class.h"
+#include "node/model/records/record_set.h"
 
 namespace failsim::records::net_qos_traffic_class {
 
@@ -21,7 +21,7 @@ inline constexpr Field kFields[] = {
 };
 
 // The classes divide the bandwidth and the priorities among themselves.
-inline std::optional<Error> check(const Record& record, const Reader& after) {
+inline std::optional<Error> check(const Record& record, const RecordSet& after) {
   std::uint64_t bandwidth = 100;
   std::set<int> unused = {0, 1, 2, 3, 4, 5, 6, 7};
   for (const Record& other : after.list("NetQosTrafficClass", "")) {

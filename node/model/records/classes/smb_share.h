@@ -31,7 +31,7 @@ inline constexpr BuiltIn kAdministrativeShares[] = {
     {"ClusterStorage$", R"({"Path": "C:\\ClusterStorage", "Special": true})"},
 };
 
-inline std::optional<Error> check(const Record& share, const Reader& /*after*/) {
+inline std::optional<Error> check(const Record& share, const RecordSet& /*after*/) {
   if (share.key.find_first_of("\\/=;:") == std::string::npos) return std::nullopt;
   return Error{Code::kInvalidParameter, "The name of a share cannot contain \\, /, =, ; or :.", ""};
 }

@@ -1,7 +1,7 @@
 // The rights on file shares, which Get-SmbShareAccess shows.
 #pragma once
 
-#include "node/model/records/record_class.h"
+#include "node/model/records/record_set.h"
 
 namespace failsim::records::smb_share_access {
 
@@ -18,7 +18,7 @@ inline constexpr BuiltIn kAdministrators[] = {
     {R"(ClusterStorage$/BUILTIN\Administrators)", R"({"Right": "Full"})"},
 };
 
-inline std::optional<Error> check(const Record& right, const Reader& after) {
+inline std::optional<Error> check(const Record& right, const RecordSet& after) {
   const std::size_t slash = right.key.find('/');
   if (slash < right.key.size() - 1 && after.find("SmbShare", right.key.substr(0, slash)))
     return std::nullopt;

@@ -22,7 +22,7 @@ inline bool is_guid(std::string_view text) {
   });
 }
 
-inline std::optional<Error> check(const Record& record, const Reader& /*after*/) {
+inline std::optional<Error> check(const Record& record, const RecordSet& /*after*/) {
   if (is_guid(record.key)) return std::nullopt;
   return Error{Code::kInvalidParameter, "The key of a VM group must be a GUID.", ""};
 }
