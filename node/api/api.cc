@@ -74,6 +74,10 @@ Error not_now(Code code, const std::string& self) {
 
 }  // namespace
 
+HttpResponse response_of(const Error& error) {
+  return {http_status(error.code), error_body(error)};
+}
+
 // Returns the handler of a route of routes.cc. There is none for a route that only reads objects of
 // the model, or only sends the request that its body declares.
 Api::Handler Api::handler_of(std::string_view operation) {
@@ -184,7 +188,7 @@ void Api::answer(const CallPtr& call, const boost::json::value& body) {
 }
 
 void Api::refuse(const CallPtr& call, const Error& error) {
-  call->respond({http_status(error.code), error_body(error)});
+  call->respond(response_of(error));
 }
 
 // False when something is wrong with the arguments: the call is answered then.

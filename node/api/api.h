@@ -36,6 +36,8 @@ namespace failsim::node {
 
 class VmList;  // vm_list.h
 
+HttpResponse response_of(const Error& error);
+
 class Api {
  public:
   // The node outlives the interface.

@@ -5,7 +5,6 @@
 
 #include "node/api/api.h"
 #include "node/base/past_time.h"
-#include "node/http/error_json.h"
 #include "node/incident/evidence_json.h"
 #include "node/incident/render.h"
 
@@ -29,10 +28,6 @@ incident::Evidence own_evidence(const NodeService& node, bool is_current) {
     if (id != node.self() && !computers[id].service) evidence.dead_nodes.push_back(id);
   }
   return evidence;
-}
-
-HttpResponse account_refusal(const Error& error) {
-  return {http_status(error.code), error_body(error)};
 }
 
 }  // namespace
@@ -60,7 +55,7 @@ void Api::get_incidents(const CallPtr& call) {
   if (!accepts(call, arguments)) return;
   answer_from_evidence(call, [since](const incident::Evidence& evidence) {
     const Result<std::int64_t> time = parse_past_time(since, present_of(evidence));
-    if (!time) return account_refusal(time.error());
+    if (!time) return response_of(time.error());
     return HttpResponse{200, boost::json::serialize(to_json(account_of(evidence, time.value())))};
   });
 }
@@ -70,7 +65,7 @@ void Api::explain_migration(const CallPtr& call) {
   if (!accepts(call, none)) return;
   answer_from_evidence(call, [which = call->names[0]](const incident::Evidence& evidence) {
     const Result<incident::MigrationAccount> account = migration_account_of(evidence, which);
-    if (!account) return account_refusal(account.error());
+    if (!account) return response_of(account.error());
     return HttpResponse{200, boost::json::serialize(to_json(account.value()))};
   });
 }

@@ -9,7 +9,6 @@
 #include "node/api/model_json.h"
 #include "node/api/problem_list.h"
 #include "node/api/render.h"
-#include "node/http/error_json.h"
 #include "node/model/classes.h"
 #include "node/model/condition.h"
 
@@ -140,7 +139,7 @@ void Api::get_object(const CallPtr& call, const model::Class& type) {
         call, [&type, key = call->names.back()](const model::Snapshot& snapshot) {
           const Result<model::Object> found = model::find_object(type, snapshot, key);
           return found ? HttpResponse{200, json::serialize(json_of(found.value()))}
-                       : HttpResponse{http_status(found.error().code), error_body(found.error())};
+                       : response_of(found.error());
         });
   }
   // The object is looked up twice, because it may change while its owner is asked.

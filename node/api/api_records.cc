@@ -3,7 +3,6 @@
 
 #include "cluster/state/object_name.h"
 #include "node/api/api.h"
-#include "node/http/error_json.h"
 #include "node/journal/record_journal.h"
 #include "node/model/classes.h"
 #include "node/model/records/property_views.h"
@@ -62,7 +61,7 @@ Api::ViewPtr Api::computer_view() {
 }
 
 HttpResponse Api::checked_response(const ViewPtr& view, const json::value& body) {
-  if (view->error) return {http_status(view->error->code), error_body(*view->error)};
+  if (view->error) return response_of(*view->error);
   return {200, json::serialize(body)};
 }
 

@@ -10,7 +10,6 @@
 #include "node/api/api.h"
 #include "node/api/fault_requests.h"
 #include "node/api/wmi_json.h"
-#include "node/http/error_json.h"
 #include "node/loop/pending_requests.h"
 #include "node/model/classes.h"
 #include "node/model/put.h"
@@ -55,10 +54,6 @@ Result<model::Object> find_instance(model::Snapshot& snapshot, const model::Obje
   return resolve_path(snapshot, "", path);
 }
 
-HttpResponse failure(const Error& error) {
-  return {http_status(error.code), error_body(error)};
-}
-
 HttpResponse output_response(const model::Fields& output, const std::vector<std::string>& ignored,
                              json::value pending = nullptr) {
   json::object types;
@@ -73,7 +68,7 @@ HttpResponse method_response(const HttpRequest& sent, const model::Method& metho
                              const model::Input& input, Result<model::Fields> output) {
   if (!output && sent.outcome != nullptr) sent.outcome->refusal = output.error();
   if (!output) output = failure_of(method, output.error());
-  if (!output) return failure(output.error());
+  if (!output) return response_of(output.error());
   return output_response(output.value(), ignored_arguments(method, input));
 }
 
@@ -119,10 +114,10 @@ void Api::query_wmi(const CallPtr& call) {
                     now = node_.wall_time()](const ClusterState& state,
                                              const LiveByVm& live) -> HttpResponse {
     const Result<NodeId> node = computer_of(state, space, request->computer);
-    if (!node) return failure(node.error());
+    if (!node) return response_of(node.error());
     const auto result =
         run_query({state, &live, subnet, node.value(), now, request->computers}, space, query);
-    if (!result) return failure(result.error());
+    if (!result) return response_of(result.error());
     return checked_response(request->computers, wmi_result(result.value()));
   };
   const auto serve = [this, call, run](LiveByVm live) {
@@ -277,7 +272,7 @@ void Api::await_outcome(const CallPtr& call, const std::shared_ptr<const WmiRequ
     const model::Method& method = *request->method;
     model::Snapshot snapshot{node_.state(), nullptr, node_.subnet()};
     const Result<NodeId> node = computer_of(snapshot.state, request->path.space, request->computer);
-    if (!node) return failure(node.error());
+    if (!node) return response_of(node.error());
     snapshot.computer = node.value();
     snapshot.computers = request->computers;
     const Result<model::Object> object = find_object(*type, snapshot, key);

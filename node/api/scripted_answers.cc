@@ -8,11 +8,11 @@
 #include "cluster/fault/answer.h"
 #include "cluster/state/vm_row.h"
 #include "node/api/answer_faults.h"
+#include "node/api/api.h"
 #include "node/api/arguments.h"
 #include "node/api/governing_route.h"
 #include "node/api/service.h"
 #include "node/base/log.h"
-#include "node/http/error_json.h"
 
 namespace failsim::node {
 namespace {
@@ -39,9 +39,7 @@ struct HeldMigration {
   void fail(const std::string& message) const {
     Error error = *fault::scripted_error(armed.term, "migrate", armed.id);
     error.message = message;
-    call_after(armed.lease, [error, late = respond] {
-      late({http_status(error.code), error_body(error)});
-    });
+    call_after(armed.lease, [error, late = respond] { late(response_of(error)); });
   }
 
   HttpHandler serve;
@@ -87,8 +85,7 @@ HttpHandler with_scripted_answers(HttpHandler serve, ArmedPoints& board, NodeSer
         call_after(delay, [late, answer = std::move(made)] { late(answer); });
       };
     }
-    if (scripted.error)
-      return respond({http_status(scripted.error->code), error_body(*scripted.error)});
+    if (scripted.error) return respond(response_of(*scripted.error));
     if (is_live) {
       respond = [held = HeldMigration{serve, call_after, *armed, std::move(respond)}](
                     const HttpResponse& made) mutable {

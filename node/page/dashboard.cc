@@ -4,7 +4,6 @@
 
 #include "cluster/property/value_words.h"
 #include "node/api/routes.h"
-#include "node/http/error_json.h"
 #include "node/http/web_socket.h"
 #include "node/page/control_client.h"
 #include "node/page/control_routes.h"
@@ -84,10 +83,6 @@ class OneAnswer final : public Outlet {
 };
 
 }  // namespace
-
-HttpResponse response_of(const Error& error) {
-  return {http_status(error.code), error_body(error)};
-}
 
 Dashboard::Dashboard(Api& api, NodeService& node, DashboardBackend& backend, const Secret& secret)
     : api_(api),

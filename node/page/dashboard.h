@@ -35,6 +35,4 @@ class Dashboard {
   Feed feed_;
 };
 
-HttpResponse response_of(const Error& error);
-
 }  // namespace failsim::node
