@@ -57,6 +57,12 @@ bool reports_own_view(const HttpRoute& route, const std::vector<std::string>& na
           (names.front() == "node" || names.front() == "problem"));
 }
 
+// getObject reports an unknown class first, and listFaults may have `local` (page/own_faults.h).
+bool takes_no_query(const HttpRoute& route) {
+  return route.method == "GET" && route.query.empty() && route.operation != "getObject" &&
+         route.operation != "listFaults";
+}
+
 Error not_now(Code code, const std::string& self) {
   if (code == Code::kNoQuorum) {
     return {code,
@@ -156,7 +162,11 @@ void Api::handle(const HttpRequest& request, Respond respond) {
       return refuse(call, service_stopped(node_.state().names().node(node_.self())));
     }
     const Handler handler = handler_of(route.operation);
-    if (handler != nullptr) return (this->*handler)(call);
+    if (handler != nullptr) {
+      Arguments none = takes_no_query(route) ? Arguments::of_query(call->query) : Arguments();
+      if (accepts(call, none)) (this->*handler)(call);
+      return;
+    }
     if (const model::Class* type = class_served_by(route)) {
       return call->names.empty() ? list_at_own_path(call, *type) : get_object(call, *type);
     }
@@ -179,8 +189,7 @@ void Api::handle(const HttpRequest& request, Respond respond) {
 }
 
 void Api::get_openapi(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (accepts(call, none)) answer(call, openapi_document());
+  answer(call, openapi_document());
 }
 
 void Api::answer(const CallPtr& call, const boost::json::value& body) {

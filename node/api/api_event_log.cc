@@ -50,8 +50,6 @@ boost::json::array log_entries(const ClusterState& state, NodeId node,
 }  // namespace
 
 void Api::get_event_log(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   const auto respond = [this, call] {
     const pb::Node* node = node_.state().find_node(call->names[0]);
     if (node == nullptr) return refuse(call, no_such_node(call->names[0]));

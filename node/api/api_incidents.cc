@@ -61,8 +61,6 @@ void Api::get_incidents(const CallPtr& call) {
 }
 
 void Api::explain_migration(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   answer_from_evidence(call, [which = call->names[0]](const incident::Evidence& evidence) {
     const Result<incident::MigrationAccount> account = migration_account_of(evidence, which);
     if (!account) return response_of(account.error());
@@ -71,8 +69,6 @@ void Api::explain_migration(const CallPtr& call) {
 }
 
 void Api::get_incident_evidence(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   answer_from_evidence(call, [](const incident::Evidence& evidence) {
     return HttpResponse{200, encode_evidence(evidence)};
   });

@@ -68,8 +68,7 @@ json::array selected_objects(const model::Class& type, const model::Snapshot& sn
 }  // namespace
 
 void Api::get_model(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (accepts(call, none)) answer(call, model_document());
+  answer(call, model_document());
 }
 
 void Api::get_objects(const CallPtr& call) {

@@ -51,8 +51,6 @@ json::array rows_of(const ClusterState& state, const pb::Vm& group, const planne
 }  // namespace
 
 void Api::get_placement(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   after_read(call, [this, call] {
     const ClusterState& state = node_.state();
     const std::string name = state.vm_name(call->names[0]);
@@ -76,8 +74,6 @@ json::object Api::clock(const NodeService& node) {
 }
 
 void Api::get_time(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   after_read(call, [this, call] { answer(call, clock(node_)); });
 }
 

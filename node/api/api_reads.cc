@@ -49,8 +49,6 @@ HttpResponse events_after(const ClusterState& state, std::uint64_t since, std::u
 }  // namespace
 
 void Api::get_status(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   answer(call,
          render::status(node_.state(), {node_.self(), node_.process_id(), node_.leader(),
                                         node_.has_quorum(), node_.subnet(), node_.guest_count()}));
@@ -58,19 +56,14 @@ void Api::get_status(const CallPtr& call) {
 
 // As this node sees it, also without a quorum.
 void Api::get_health(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (accepts(call, none)) answer(call, boost::json::object{{"quorum", node_.has_quorum()}});
+  answer(call, boost::json::object{{"quorum", node_.has_quorum()}});
 }
 
 void Api::get_quorum(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   answer(call, render::quorum(node_.state(), node_.quorum(), node_.self(), node_.has_quorum()));
 }
 
 void Api::get_vms(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   with_live(call, model::LiveData::kAllVms,
             [this](const CallPtr& common, LiveByVm live) { answer_vms(common, std::move(live)); });
 }
@@ -96,8 +89,6 @@ void Api::answer_vms(const CallPtr& call, LiveByVm live) {
 
 // Also without a quorum, when they are needed most: then only what the node knows of itself.
 void Api::get_metrics(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   const auto make = [this, call](Respond respond) {
     const auto common =
         std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
