@@ -259,19 +259,23 @@ void Api::ask_for_task(const CallPtr& call, pb::Request request) {
   });
 }
 
+void Api::coalesce(const CallPtr& call, std::function<void(const CallPtr& common)> serve) {
+  const auto make = [call, serve = std::move(serve)](Respond respond) {
+    serve(std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)}));
+  };
+  common_answers_.ask(call->request.target, make, call->respond);
+}
+
 // Asks the owners of these VMs what they do this moment, all at once: an owner that does not answer
 // costs its limit once. `serve` answers once for all who wait for the same.
 void Api::with_live(const CallPtr& call, model::LiveData data,
                     std::function<void(const CallPtr& common, LiveByVm)> serve) {
-  const auto make = [this, call, data, serve = std::move(serve)](Respond respond) {
-    const auto common =
-        std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
+  coalesce(call, [this, data, serve = std::move(serve)](const CallPtr& common) {
     after_read(common, [this, common, data, serve] {
       node_.live_all(model::live_vms(data, node_.state()),
                      [common, serve](LiveByVm live) { serve(common, std::move(live)); });
     });
-  };
-  common_answers_.ask(call->request.target, make, call->respond);
+  });
 }
 
 void Api::answer_aside(const CallPtr& call, std::function<HttpResponse(const ClusterState&)> make) {

@@ -80,6 +80,8 @@ class Api {
   void ask_any(const CallPtr& call, pb::Request request,
                std::function<void(const pb::Reply&)> replied);
   void ask_for_task(const CallPtr& call, pb::Request request);
+  // Requests for the same target share one run of `serve`, whose call answers all of them.
+  void coalesce(const CallPtr& call, std::function<void(const CallPtr& common)> serve);
   void with_live(const CallPtr& call, model::LiveData data,
                  std::function<void(const CallPtr& common, LiveByVm)> serve);
   void answer_aside(const CallPtr& call, std::function<HttpResponse(const ClusterState&)> make);

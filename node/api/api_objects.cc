@@ -95,9 +95,7 @@ void Api::list_at_own_path(const CallPtr& call, const model::Class& type) {
 
 void Api::answer_with_diagnosis(const CallPtr& call,
                                 const std::function<HttpResponse(const model::Snapshot&)>& write) {
-  const auto make = [this, call, write](Respond respond) {
-    const auto common =
-        std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
+  coalesce(call, [this, write](const CallPtr& common) {
     observe_cluster(node_, [this, common, write](const diagnosis::NodeView& view, LiveByVm live) {
       answer_aside(common, [write, view, live = std::move(live), now = node_.wall_time(),
                             computers = computer_view()](const ClusterState& state) {
@@ -108,8 +106,7 @@ void Api::answer_with_diagnosis(const CallPtr& call,
                       .view = &view});
       });
     });
-  };
-  common_answers_.ask(call->request.target, make, call->respond);
+  });
 }
 
 // A list may be long, so another thread writes it.

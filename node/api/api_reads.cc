@@ -89,9 +89,7 @@ void Api::answer_vms(const CallPtr& call, LiveByVm live) {
 
 // Also without a quorum, when they are needed most: then only what the node knows of itself.
 void Api::get_metrics(const CallPtr& call) {
-  const auto make = [this, call](Respond respond) {
-    const auto common =
-        std::make_shared<const Call>(Call{call->request, {}, {}, std::move(respond)});
+  coalesce(call, [this](const CallPtr& common) {
     observe_cluster(node_, [this, common](const diagnosis::NodeView& view, LiveByVm live) {
       answer_aside(common, [view, live = std::move(live), own = metrics_.read(node_),
                             now = node_.wall_time(), computers = computer_view()](const ClusterState& state) {
@@ -106,8 +104,7 @@ void Api::get_metrics(const CallPtr& call) {
         return HttpResponse{200, out.text(), kMetricsContentType};
       });
     });
-  };
-  common_answers_.ask(call->request.target, make, call->respond);
+  });
 }
 
 void Api::get_task(const CallPtr& call) {

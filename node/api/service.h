@@ -64,9 +64,7 @@ class NodeService {
   virtual Computers computers() const;
   // While this is false, state() is the last copy, and ask() and read() fail with kNoQuorum.
   virtual bool is_service_running() const { return true; }
-  bool is_service_running(NodeId node) const { return computers()[node].service.has_value(); }
   bool is_computer_on(NodeId node) const { return node == self() || computers()[node].is_on(); }
-  std::int64_t booted_wall_ns(NodeId node) const { return computers()[node].booted_ns; }
   // Nothing where no process with a store is behind it.
   virtual std::optional<LogFigures> log_figures() const { return std::nullopt; }
   virtual std::optional<std::size_t> guest_count() const { return std::nullopt; }
