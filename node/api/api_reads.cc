@@ -13,11 +13,9 @@
 #include "node/api/api.h"
 #include "node/api/metrics.h"
 #include "node/api/model_json.h"
-#include "node/api/model_metrics.h"
 #include "node/api/problem_list.h"
 #include "node/api/render.h"
 #include "node/api/vm_list.h"
-#include "node/api/windows_metrics.h"
 #include "node/http/error_json.h"
 #include "node/model/classes.h"
 

@@ -1,4 +1,4 @@
-// failsim's own numbers for Prometheus: those of the node that is asked, and those of the cluster.
+// The parts of GET /metrics: the numbers of the node that is asked, and those of the cluster.
 #pragma once
 
 #include <cstdint>
@@ -30,5 +30,11 @@ class NodeMetrics {
 void add_vm_counts(const ClusterState& state, Exposition& out);
 // Adds a series for each problem, and the number of problems of each severity.
 void add_problem_metrics(const std::vector<diagnosis::Problem>& problems, Exposition& out);
+
+// Adds the model's own metrics and those of windows_exporter's collector `mscluster`.
+void add_model_metrics(const model::Snapshot& snapshot, Exposition& out);
+// Without a quorum, windows_exporter's collectors fail, and the cluster service counts as stopped.
+void add_windows_metrics(const ClusterState& state, NodeId self, bool has_quorum,
+                         std::int64_t wall_time_ns, Exposition& out);
 
 }  // namespace failsim::node

@@ -1,6 +1,6 @@
-#include "node/api/model_metrics.h"
-
+// Writes the metrics that the classes of the object model declare.
 #include "cluster/base/unicode.h"
+#include "node/api/metrics.h"
 #include "node/model/wmi.h"
 
 namespace failsim::node {

@@ -1,5 +1,6 @@
-#include "node/api/windows_metrics.h"
-
+// Exports the cluster with the metric names, labels and types of windows_exporter, so that
+// dashboards and alerts written for a real cluster work. Metrics that failsim does not simulate are
+// omitted.
 #include <algorithm>
 #include <chrono>
 
@@ -7,6 +8,7 @@
 #include "cluster/hardware/hardware.h"
 #include "cluster/state/resource_view.h"
 #include "cluster/state/vm_hardware.h"
+#include "node/api/metrics.h"
 #include "node/model/classes.h"
 #include "node/model/computer/host_disks.h"
 #include "node/model/hyperv/vm_status.h"
