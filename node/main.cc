@@ -39,7 +39,6 @@
 #include "storage/backup.h"
 #include "storage/conversion/directory.h"
 #include "storage/conversion/settings.h"
-#include "storage/directory_lock.h"
 #include "storage/failpoint_board.h"
 #include "storage/posix_file.h"
 #include "storage/recording.h"
@@ -124,7 +123,7 @@ int format(const FormatOptions& options) {
                        " cannot be created: " + failure.message() + ".",
                    "Choose another one."});
   }
-  auto lock = DirectoryLock::acquire(options.directory, "a node");
+  auto lock = lock_directory(options.directory, "a node");
   if (!lock) return refuse(lock.error());
   StoreIdentity identity;
   identity.node = options.node;
@@ -237,7 +236,7 @@ int run(const RunOptions& options) {
         {Code::kNotFound, "There is no node directory " + options.directory + ".",
          "Create a cluster database there with 'failsim-node format', or check the path."});
   }
-  auto lock = DirectoryLock::acquire(options.directory, "a node");
+  auto lock = lock_directory(options.directory, "a node");
   if (!lock) return refuse(lock.error());
   std::optional<Switchboard> switchboard;
   std::unique_ptr<FailpointBoard> failpoints;

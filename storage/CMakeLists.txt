@@ -1,7 +1,6 @@
 # Disks: of a node (RocksDB, memory) and of the cluster shared volume.
 add_library(storage STATIC
   breakpoint_file.cc
-  directory_lock.cc
   event_codec.cc
   failpoint_board.cc
   fault_file_system.cc

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -138,6 +139,16 @@ std::optional<Error> truncate_file(const FileDescriptor& file, const std::string
 std::optional<Error> sync_file(const FileDescriptor& file, const std::string& path) {
   if (::fdatasync(file.get()) == 0) return std::nullopt;
   return system_error("sync", path);
+}
+
+Result<FileDescriptor> lock_directory(const std::string& directory, const std::string& what) {
+  const std::string path = directory + "/lock";
+  Result<FileDescriptor> file = open_file(path, O_RDWR | O_CREAT);
+  if (!file || ::flock(file.value().get(), LOCK_EX | LOCK_NB) == 0) return file;
+  if (errno != EWOULDBLOCK) return system_error("lock", path);
+  return Error{Code::kAlreadyExists,
+               "Another process runs " + what + " in " + directory + ": it holds " + path + ".",
+               "Stop that process first, or use another directory."};
 }
 
 std::optional<Error> sync_directory(const std::string& path) {

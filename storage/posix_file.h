@@ -69,6 +69,9 @@ Result<std::optional<std::string>> read_file(const std::string& path);
 std::optional<Error> truncate_file(const FileDescriptor& file, const std::string& path,
                                    std::uint64_t bytes);
 std::optional<Error> sync_file(const FileDescriptor& file, const std::string& path);
+// Locks DIR/lock until the result is closed or its process ends, however it ends. `what` names the
+// directory's user, such as "a node". Fails with kAlreadyExists if another process holds the lock.
+Result<FileDescriptor> lock_directory(const std::string& directory, const std::string& what);
 // Makes the names in a directory durable.
 std::optional<Error> sync_directory(const std::string& path);
 std::optional<Error> rename_file(const std::string& from, const std::string& to);

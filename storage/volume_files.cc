@@ -87,7 +87,7 @@ Result<std::uint64_t> read_number(const std::string& path) {
 
 Result<std::unique_ptr<VolumeFiles>> VolumeFiles::open(const std::string& directory) {
   if (auto error = create_directory(directory)) return *error;
-  Result<DirectoryLock> lock = DirectoryLock::acquire(directory, "the shared volume");
+  Result<FileDescriptor> lock = lock_directory(directory, "the shared volume");
   if (!lock) return lock.error();
   Result<RedoLog> redo_log = RedoLog::open(directory + "/redo.log");
   if (!redo_log) return redo_log.error();
@@ -99,7 +99,7 @@ Result<std::unique_ptr<VolumeFiles>> VolumeFiles::open(const std::string& direct
   return disk;
 }
 
-VolumeFiles::VolumeFiles(std::string directory, DirectoryLock lock, RedoLog redo_log)
+VolumeFiles::VolumeFiles(std::string directory, FileDescriptor lock, RedoLog redo_log)
     : directory_(std::move(directory)), lock_(std::move(lock)), redo_log_(std::move(redo_log)) {}
 
 Result<std::map<std::string, std::vector<pb::JournalRecord>>> VolumeFiles::read_journals(

@@ -19,7 +19,6 @@
 #include <string>
 #include <vector>
 
-#include "storage/directory_lock.h"
 #include "storage/posix_file.h"
 #include "storage/redo_log.h"
 #include "storage/volume_disk.h"
@@ -53,7 +52,7 @@ class VolumeFiles : public VolumeDisk {
   Result<std::vector<pb::JournalRecord>> journal(const std::string& vm) override;
 
  private:
-  VolumeFiles(std::string directory, DirectoryLock lock, RedoLog redo_log);
+  VolumeFiles(std::string directory, FileDescriptor lock, RedoLog redo_log);
 
   std::string vms_directory() const { return directory_ + "/vms"; }
   std::string path_of(const std::string& vm, const char* extension) const;
@@ -67,7 +66,7 @@ class VolumeFiles : public VolumeDisk {
   Result<const FileDescriptor*> writable(const std::string& path);
 
   std::string directory_;
-  DirectoryLock lock_;
+  FileDescriptor lock_;
   RedoLog redo_log_;
   std::map<std::string, std::uint64_t> journal_bytes_;  // by VM, without what is pending
   std::map<std::string, std::string> pending_;          // by VM: to be appended by the next sync

@@ -7,7 +7,6 @@
 #include "cluster/base/names.h"
 #include "storage/conversion/database.h"
 #include "storage/conversion/new_start.h"
-#include "storage/directory_lock.h"
 #include "storage/posix_file.h"
 #include "storage/rocks_store.h"
 #include "storage/volume_files.h"
@@ -66,10 +65,10 @@ Result<StoreContent> read_store(const DirectoryOptions& options, NodeId member) 
 
 // The locks keep a node of the older release from starting meanwhile.
 Result<std::vector<StoreContent>> read_stores(const DirectoryOptions& options,
-                                              std::vector<DirectoryLock>& locks) {
+                                              std::vector<FileDescriptor>& locks) {
   std::vector<StoreContent> stores;
   for (const NodeId member : members_with_directory(options.directory)) {
-    auto lock = DirectoryLock::acquire(options.directory / node_name(member), "a node");
+    auto lock = lock_directory(options.directory / node_name(member), "a node");
     if (!lock) return lock.error();
     locks.push_back(lock.take());
     Result<StoreContent> store = read_store(options, member);
@@ -153,7 +152,7 @@ Result<bool> convert_directory(const DirectoryOptions& options) {
     if (options.forced != kNoNode) return nothing_to_force();
     return false;
   }
-  std::vector<DirectoryLock> locks;
+  std::vector<FileDescriptor> locks;
   const Result<std::vector<StoreContent>> stores = read_stores(options, locks);
   if (!stores) return stores.error();
   const Result<std::uint64_t> epoch =

@@ -1,7 +1,7 @@
 // What one client does to the machines while another one saves or restores a snapshot.
 #include <thread>
 
-#include "storage/directory_lock.h"
+#include "storage/posix_file.h"
 #include "tests/e2e/running_cluster.h"
 #include "tools/backend/client/control.h"
 
@@ -67,7 +67,7 @@ TEST_F(FailedRestore, LeavesTheOtherNodesRunningIfOneCannotStart) {
   object("snapshot save start");
   object("node kill node-2");
   {
-    const auto lock = failsim::DirectoryLock::acquire(cluster().node(2), "a node");
+    const auto lock = failsim::lock_directory(cluster().node(2), "a node");
     ASSERT_TRUE(lock.ok());
     expect_refused("reset --to start", exit_code(Code::kNodeNotAvailable), Code::kNodeNotAvailable);
     object("vm create web --modelled");
