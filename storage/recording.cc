@@ -7,7 +7,6 @@
 #include "cluster/core_fingerprint.h"
 #include "storage/event_codec.h"
 #include "storage/record_format.h"
-#include "storage/recording_decoder.h"
 
 namespace failsim {
 namespace {

@@ -28,6 +28,7 @@
 
 namespace failsim {
 
+inline constexpr std::string_view kRecordingMagic = "failsim recording\n";
 inline constexpr std::uint32_t kRecordingFormat = 2;
 inline constexpr std::string_view kRecordingExtension = ".fsrec";
 // No record is longer: twice the longest message between nodes.

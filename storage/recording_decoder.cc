@@ -1,5 +1,4 @@
-#include "storage/recording_decoder.h"
-
+// Reads a recording by its grammar (recording.h), record by record.
 #include <memory>
 #include <optional>
 #include <utility>
@@ -8,6 +7,7 @@
 #include "storage/event_codec.h"
 #include "storage/posix_file.h"
 #include "storage/record_format.h"
+#include "storage/recording.h"
 
 namespace failsim {
 namespace {
@@ -17,6 +17,26 @@ Error refused(const std::string& path, const std::string& why, std::string next)
 }
 
 }  // namespace
+
+class RecordingDecoder {
+ public:
+  // The bytes last as long as their holder.
+  Result<Recording> decode(std::string_view bytes, std::shared_ptr<const void> holder,
+                           const std::string& path);
+
+ private:
+  bool take(std::string_view payload);
+  bool take_start(const pb::RecordingStart& start);
+  bool take_entries(const pb::RecordingItem::Entries& entries);
+  bool take_rows(const pb::RowBatch& rows);
+  bool take_step(const pb::RecordingItem::Step& step, std::string_view payload);
+  bool take_hash(std::uint64_t effects_hash);
+  bool is_start_whole() const;
+
+  Recording recording_;
+  bool has_start_ = false;
+  Time latest_ = 0;
+};
 
 Result<Recording> Recording::decode(std::string bytes, const std::string& path) {
   const auto holder = std::make_shared<const std::string>(std::move(bytes));
