@@ -17,11 +17,19 @@ pb::VolumeReply refusal(Code code, std::string message) {
   return reply;
 }
 
-void describe(const VolumeVm& vm, pb::VolumeReply& reply) {
+pb::VolumeReply refuse_epoch(const pb::VolumeRequest& request, const std::string& why) {
+  return refusal(Code::kAccessDenied, "The shared volume refuses epoch " +
+                                          to_string(epoch_of(request.epoch())) + " of VM '" +
+                                          request.vm() + "': " + why + ".");
+}
+
+// Adds the VM's figures to a reply, which by default is a success.
+pb::VolumeReply about(const VolumeVm& vm, pb::VolumeReply reply = {}) {
   reply.set_last_counter(vm.last_counter);
   reply.set_state_size(vm.state_bytes);
   reply.mutable_epoch()->set_recovery(vm.epoch.recovery);
   reply.mutable_epoch()->set_counter(vm.epoch.counter);
+  return reply;
 }
 
 pb::JournalRecord record_of(const Epoch& epoch, std::uint64_t counter, std::uint64_t boot_id) {
@@ -93,7 +101,7 @@ pb::VolumeReply Volume::handle_appends(const pb::VolumeRequest& first, std::uint
       vm.last_counter = last_counter;
       add_to_history(record, vm.history);
     }
-    describe(vm, reply);
+    reply = about(vm, std::move(reply));
   }
   commit({&first, 1}, {&reply, 1});
   return reply;
@@ -131,19 +139,13 @@ pb::VolumeReply Volume::perform(const pb::VolumeRequest& request) {
   }
   const Epoch epoch = epoch_of(request.epoch());
   if (epoch.recovery < contents_.recovery_epoch) {
-    return refusal(Code::kAccessDenied, "The shared volume refuses epoch " + to_string(epoch) +
-                                            " of VM '" + request.vm() +
-                                            "': its recovery epoch is " +
-                                            std::to_string(contents_.recovery_epoch) + ".");
+    return refuse_epoch(request,
+                        "its recovery epoch is " + std::to_string(contents_.recovery_epoch));
   }
   const VolumeVm* known = vm(request.vm());
   if (known != nullptr && epoch < known->epoch) {
-    pb::VolumeReply reply =
-        refusal(Code::kAccessDenied, "The shared volume refuses epoch " + to_string(epoch) +
-                                         " of VM '" + request.vm() + "': epoch " +
-                                         to_string(known->epoch) + " is registered.");
-    describe(*known, reply);
-    return reply;
+    return about(*known,
+                 refuse_epoch(request, "epoch " + to_string(known->epoch) + " is registered"));
   }
   return perform_for_vm(request, epoch);
 }
@@ -159,9 +161,7 @@ pb::VolumeReply Volume::perform_for_vm(const pb::VolumeRequest& request, const E
   if (found == contents_.vms.end() || found->second.epoch != epoch) {
     const std::string registered =
         found == contents_.vms.end() ? "none is" : to_string(found->second.epoch) + " is";
-    return refusal(Code::kAccessDenied, "The shared volume refuses epoch " + to_string(epoch) +
-                                            " of VM '" + request.vm() +
-                                            "': it is not registered, " + registered + ".");
+    return refuse_epoch(request, "it is not registered, " + registered);
   }
   switch (request.body_case()) {
     case pb::VolumeRequest::kAppend:
@@ -184,9 +184,8 @@ pb::VolumeReply Volume::register_epoch(const pb::VolumeRequest& request, const E
     if (auto error = disk_.append(request.vm(), record_of(epoch, 0, 0))) return broken(*error);
     vm.epoch = epoch;
   }
-  pb::VolumeReply reply;
+  pb::VolumeReply reply = about(vm);
   reply.mutable_history()->Add(vm.history.begin(), vm.history.end());
-  describe(vm, reply);
   return reply;
 }
 
@@ -194,12 +193,10 @@ pb::VolumeReply Volume::append(const pb::VolumeRequest& request, VolumeVm& vm) {
   const std::uint64_t counter = request.append().counter();
   const bool repeated = counter == vm.last_counter && counter != 0;
   if (!repeated && counter != vm.last_counter + 1) {
-    pb::VolumeReply reply =
-        refusal(Code::kInvalidData, "The journal of VM '" + request.vm() + "' ends with counter " +
-                                        std::to_string(vm.last_counter) + ": it refuses counter " +
-                                        std::to_string(counter) + ".");
-    describe(vm, reply);
-    return reply;
+    return about(vm, refusal(Code::kInvalidData,
+                             "The journal of VM '" + request.vm() + "' ends with counter " +
+                                 std::to_string(vm.last_counter) + ": it refuses counter " +
+                                 std::to_string(counter) + "."));
   }
   if (!repeated) {
     const pb::JournalRecord record = record_of(vm.epoch, request.append());
@@ -207,9 +204,7 @@ pb::VolumeReply Volume::append(const pb::VolumeRequest& request, VolumeVm& vm) {
     vm.last_counter = counter;
     add_to_history(record, vm.history);
   }
-  pb::VolumeReply reply;
-  describe(vm, reply);
-  return reply;
+  return about(vm);
 }
 
 pb::VolumeReply Volume::write_state(const pb::VolumeRequest& request, VolumeVm& vm) {
@@ -223,11 +218,7 @@ pb::VolumeReply Volume::write_state(const pb::VolumeRequest& request, VolumeVm& 
                        std::to_string(kVolumePieceBytesMax) + " bytes.");
   }
   if (piece.offset() > vm.partial_bytes) {
-    if (already_published(request, vm)) {
-      pb::VolumeReply reply;
-      describe(vm, reply);
-      return reply;
-    }
+    if (already_published(request, vm)) return about(vm);
     if (failure_) return broken(*failure_);
     return refusal(Code::kInvalidData,
                    "The saved state of VM '" + request.vm() + "' is written up to byte " +
@@ -243,9 +234,7 @@ pb::VolumeReply Volume::write_state(const pb::VolumeRequest& request, VolumeVm& 
     if (auto error = disk_.publish_state(request.vm())) return broken(*error);
     vm.state_bytes = std::exchange(vm.partial_bytes, 0);
   }
-  pb::VolumeReply reply;
-  describe(vm, reply);
-  return reply;
+  return about(vm);
 }
 
 // The last piece again, because its acknowledgement was lost.
@@ -262,12 +251,9 @@ bool Volume::already_published(const pb::VolumeRequest& request, const VolumeVm&
 }
 
 pb::VolumeReply Volume::read_state(const pb::VolumeRequest& request, const VolumeVm& vm) {
-  pb::VolumeReply reply;
-  describe(vm, reply);
   if (vm.state_bytes == 0) {
-    reply.set_code(static_cast<std::uint32_t>(Code::kNotFound));
-    reply.set_message("VM '" + request.vm() + "' has no saved state on the shared volume.");
-    return reply;
+    return about(vm, refusal(Code::kNotFound,
+                             "VM '" + request.vm() + "' has no saved state on the shared volume."));
   }
   const std::uint64_t offset = std::min(request.read_state().offset(), vm.state_bytes);
   const std::uint64_t bytes =
@@ -275,6 +261,7 @@ pb::VolumeReply Volume::read_state(const pb::VolumeRequest& request, const Volum
                 std::uint64_t{kVolumePieceBytesMax}});
   Result<std::string> data = disk_.read_state(request.vm(), offset, bytes);
   if (!data) return broken(data.error());
+  pb::VolumeReply reply = about(vm);
   reply.set_data(data.take());
   return reply;
 }
@@ -285,9 +272,7 @@ pb::VolumeReply Volume::delete_files(const pb::VolumeRequest& request, const Epo
   if (found == contents_.vms.end()) return pb::VolumeReply();
   if (auto error = disk_.reset(request.vm(), record_of(epoch, 0, 0))) return broken(*error);
   found->second = VolumeVm{epoch, 0, 0, 0};
-  pb::VolumeReply reply;
-  describe(found->second, reply);
-  return reply;
+  return about(found->second);
 }
 
 pb::VolumeReply Volume::drop_state(const std::string& vm) {

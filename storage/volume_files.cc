@@ -29,19 +29,29 @@ Error damaged(const std::string& path, const std::string& what) {
           "Put back a copy of the file, or delete the VM's files and lose its disk."};
 }
 
-Error damaged_journal(const std::string& path, const RecordScan& scan) {
-  return damaged(path, "the record at byte " + std::to_string(scan.whole_bytes) + " is incomplete");
-}
-
-// Shows every record up to the first that is not whole.
-RecordScan scan_journal(std::string_view bytes,
-                        const std::function<void(const pb::JournalRecord&)>& visit) {
+// Shows every record of a journal, and returns their length. A torn last record is left out if the
+// journal `may_be_torn`, and is damage otherwise.
+Result<std::uint64_t> scan_journal(const std::string& path, bool may_be_torn,
+                                   const std::function<void(const pb::JournalRecord&)>& visit) {
+  const Result<std::optional<std::string>> bytes = read_file(path);
+  if (!bytes) return bytes.error();
   pb::JournalRecord record;
-  return scan_records(bytes, [&](std::string_view payload) {
+  const RecordScan scan = scan_records(bytes.value().value_or(""), [&](std::string_view payload) {
     if (!record.ParseFromArray(payload.data(), static_cast<int>(payload.size()))) return false;
     visit(record);
     return true;
   });
+  if (scan.end == RecordsEnd::kWhole || (scan.end == RecordsEnd::kTorn && may_be_torn))
+    return std::uint64_t{scan.whole_bytes};
+  return damaged(path, "the record at byte " + std::to_string(scan.whole_bytes) + " is incomplete");
+}
+
+Result<std::vector<pb::JournalRecord>> read_journal(const std::string& path, bool may_be_torn) {
+  std::vector<pb::JournalRecord> records;
+  const Result<std::uint64_t> length = scan_journal(
+      path, may_be_torn, [&](const pb::JournalRecord& record) { records.push_back(record); });
+  if (!length) return length.error();
+  return records;
 }
 
 // The names of the files with this extension, without it.
@@ -108,14 +118,9 @@ Result<std::map<std::string, std::vector<pb::JournalRecord>>> VolumeFiles::read_
   Result<std::set<std::string>> names = names_in(directory + "/vms", kJournal);
   if (!names) return names.error();
   for (const std::string& name : names.value()) {
-    const std::string path = directory + "/vms/" + name + kJournal;
-    Result<std::optional<std::string>> bytes = read_file(path);
-    if (!bytes) return bytes.error();
-    std::vector<pb::JournalRecord>& records = journals[name];
-    const RecordScan scan =
-        scan_journal(bytes.value().value_or(""),
-                     [&](const pb::JournalRecord& record) { records.push_back(record); });
-    if (scan.end == RecordsEnd::kDamaged) return damaged_journal(path, scan);
+    auto records = read_journal(directory + "/vms/" + name + kJournal, true);
+    if (!records) return records.error();
+    journals[name] = records.take();
   }
   return journals;
 }
@@ -164,17 +169,14 @@ std::optional<Error> VolumeFiles::redo() {
 }
 
 std::optional<Error> VolumeFiles::load_journal(const std::string& name, VolumeVm& vm) {
-  const std::string path = path_of(name, kJournal);
-  Result<std::optional<std::string>> bytes = read_file(path);
-  if (!bytes) return bytes.error();
-  const RecordScan scan =
-      scan_journal(bytes.value().value_or(""), [&](const pb::JournalRecord& record) {
+  const Result<std::uint64_t> length =
+      scan_journal(path_of(name, kJournal), false, [&](const pb::JournalRecord& record) {
         if (record.counter() != 0) vm.last_counter = record.counter();
         vm.epoch = {record.epoch().recovery(), record.epoch().counter()};
         add_to_history(record, vm.history);
       });
-  if (scan.end != RecordsEnd::kWhole) return damaged_journal(path, scan);
-  journal_bytes_[name] = scan.whole_bytes;
+  if (!length) return length.error();
+  journal_bytes_[name] = length.value();
   return std::nullopt;
 }
 
@@ -195,9 +197,7 @@ std::optional<Error> VolumeFiles::write_partial(const std::string& vm, std::uint
 
 std::optional<Error> VolumeFiles::publish_state(const std::string& vm) {
   const std::string path = path_of(vm, kPartial);
-  Result<const FileDescriptor*> file = writable(path);
-  if (!file) return file.error();
-  if (auto error = sync_file(*file.value(), path)) return error;
+  if (auto error = sync_written(path)) return error;
   unsynced_files_.erase(path);
   writable_.erase(path);
   if (auto error = rename_file(path, path_of(vm, kState))) return error;
@@ -244,9 +244,7 @@ std::optional<Error> VolumeFiles::set_recovery_epoch(std::uint64_t recovery_epoc
 std::optional<Error> VolumeFiles::sync() {
   if (auto error = write_pending()) return error;
   for (const std::string& path : unsynced_files_) {
-    Result<const FileDescriptor*> file = writable(path);
-    if (!file) return file.error();
-    if (auto error = sync_file(*file.value(), path)) return error;
+    if (auto error = sync_written(path)) return error;
   }
   unsynced_files_.clear();
   for (const std::string& path : unsynced_directories_) {
@@ -289,9 +287,7 @@ std::optional<Error> VolumeFiles::write_pending() {
 
 std::optional<Error> VolumeFiles::empty_redo_log() {
   for (const std::string& path : redoable_) {
-    Result<const FileDescriptor*> file = writable(path);
-    if (!file) return file.error();
-    if (auto error = sync_file(*file.value(), path)) return error;
+    if (auto error = sync_written(path)) return error;
   }
   if (auto error = sync_directory(vms_directory())) return error;
   redoable_.clear();
@@ -332,19 +328,16 @@ std::optional<Error> VolumeFiles::shorten_journal(const std::string& vm) {
 }
 
 Result<std::vector<pb::JournalRecord>> VolumeFiles::journal(const std::string& vm) {
-  const std::string path = path_of(vm, kJournal);
-  Result<std::optional<std::string>> bytes = read_file(path);
-  if (!bytes) return bytes.error();
-  std::vector<pb::JournalRecord> records;
-  const RecordScan scan =
-      scan_journal(bytes.value().value_or(""),
-                   [&](const pb::JournalRecord& record) { records.push_back(record); });
-  if (scan.end != RecordsEnd::kWhole) return damaged_journal(path, scan);
-  return records;
+  return read_journal(path_of(vm, kJournal), false);
 }
 
 std::string VolumeFiles::path_of(const std::string& vm, const char* extension) const {
   return vms_directory() + "/" + vm + extension;
+}
+
+std::optional<Error> VolumeFiles::sync_written(const std::string& path) {
+  const Result<const FileDescriptor*> file = writable(path);
+  return file ? sync_file(*file.value(), path) : file.error();
 }
 
 Result<const FileDescriptor*> VolumeFiles::writable(const std::string& path) {

@@ -62,6 +62,7 @@ class VolumeFiles : public VolumeDisk {
   std::optional<Error> empty_redo_log();
   std::optional<Error> shorten_journals();
   std::optional<Error> shorten_journal(const std::string& vm);
+  std::optional<Error> sync_written(const std::string& path);
   // A descriptor to write to the file, kept until enough others are.
   Result<const FileDescriptor*> writable(const std::string& path);
 
