@@ -47,7 +47,7 @@ class FaultFileSystem {
   void heal();
 
  private:
-  class Disk;
+  struct Disk;
   std::shared_ptr<Disk> disk_;
   std::unique_ptr<rocksdb::Env> env_;
 };
