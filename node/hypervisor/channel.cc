@@ -110,12 +110,8 @@ void Signal::wait(Time until) {
   drain();
 }
 
-Channel::Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults,
-                 std::unique_ptr<DataCipher> cipher)
-    : socket_(std::move(socket)),
-      signal_(signal),
-      faults_(std::move(faults)),
-      cipher_(std::move(cipher)) {}
+Channel::Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults)
+    : socket_(std::move(socket)), signal_(signal), faults_(std::move(faults)) {}
 
 Channel::~Channel() = default;
 
@@ -159,27 +155,8 @@ Io Channel::wait_for_passage(iovec* pieces, std::size_t count, Duration silence_
   return is_broken() ? closed(kReset) : Io::kDone;
 }
 
-iovec Channel::wrapped(const iovec* pieces, std::size_t count) {
-  wrapped_.clear();
-  for (std::size_t i = 0; i < count; ++i) {
-    const auto* bytes = static_cast<const std::byte*>(pieces[i].iov_base);
-    wrapped_.insert(wrapped_.end(), bytes, bytes + pieces[i].iov_len);
-  }
-  cipher_->wrap(wrapped_);
-  return {wrapped_.data(), wrapped_.size()};
-}
-
-// The first `bytes` of the pieces.
-void Channel::unwrap(const iovec* pieces, std::size_t bytes) {
-  for (; bytes > 0; ++pieces) {
-    const std::size_t here = std::min(bytes, pieces->iov_len);
-    cipher_->unwrap({static_cast<std::byte*>(pieces->iov_base), here});
-    bytes -= here;
-  }
-}
-
-// The decision is made by address, because a cipher or a fault replaces pieces with buffers that
-// are reused after the call. The kernel must copy those.
+// The decision is made by address, because a fault replaces pieces with buffers that are reused
+// after the call. The kernel must copy those.
 ssize_t Channel::send_some(iovec* pieces, std::size_t count, std::span<const std::byte> spliced) {
   const bool is_spliced = lies_within(pieces[0], spliced);
   const std::size_t most = std::min<std::size_t>(count, IOV_MAX);
@@ -197,12 +174,6 @@ ssize_t Channel::send_some(iovec* pieces, std::size_t count, std::span<const std
 
 Io Channel::send(iovec* pieces, std::size_t count, Duration silence_limit,
                  std::span<const std::byte> spliced) {
-  iovec whole{};
-  if (cipher_ != nullptr) {
-    whole = wrapped(pieces, count);
-    pieces = &whole;
-    count = 1;
-  }
   if (faults_ != nullptr) {
     const Io waited = wait_for_passage(pieces, count, silence_limit);
     if (waited != Io::kDone) return waited;
@@ -269,7 +240,6 @@ Io Channel::receive_at_least(iovec* pieces, std::size_t count, std::size_t neede
         readv(socket_.get(), pieces, static_cast<int>(std::min<std::size_t>(count, IOV_MAX)));
     if (now > 0) {
       received += static_cast<std::size_t>(now);
-      if (cipher_ != nullptr) unwrap(pieces, static_cast<std::size_t>(now));
       advance(pieces, count, static_cast<std::size_t>(now));
       if (signal_.aborted()) return Io::kAborted;
     } else if (now == 0) {
@@ -293,16 +263,13 @@ std::size_t Channel::take_ahead(void* to, std::size_t bytes) {
 
 std::vector<std::byte> Channel::last_words(std::size_t bytes_max) {
   std::vector<std::byte> words(bytes_max);
-  std::size_t size = take_ahead(words.data(), words.size());
+  const std::size_t size = take_ahead(words.data(), words.size());
   const auto read_on = [&] {
     return recv(socket_.get(), words.data() + size, words.size() - size, MSG_DONTWAIT);
   };
   ssize_t received = read_on();
   if (received < 0) received = read_on();  // a reset is told once, and what came before it is there
-  const auto fresh = static_cast<std::size_t>(std::max<ssize_t>(received, 0));
-  if (cipher_ != nullptr) cipher_->unwrap({words.data() + size, fresh});
-  size += fresh;
-  words.resize(size);
+  words.resize(size + static_cast<std::size_t>(std::max<ssize_t>(received, 0)));
   return words;
 }
 

@@ -17,7 +17,6 @@
 
 #include "cluster/base/error.h"
 #include "cluster/base/time.h"
-#include "node/hypervisor/data_cipher.h"
 #include "node/hypervisor/fault_seam.h"
 
 namespace failsim::node {
@@ -67,10 +66,8 @@ enum class Io { kDone, kAborted, kClosed, kTimedOut };
 
 class Channel {
  public:
-  // `signal` must outlive the channel. Without `faults`, which is usual, nothing is ever broken;
-  // without `cipher`, which is usual too, bytes are sent from where they lie.
-  Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults = nullptr,
-          std::unique_ptr<DataCipher> cipher = nullptr);
+  // `signal` must outlive the channel. Without `faults`, which is usual, nothing is ever broken.
+  Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults = nullptr);
   ~Channel();
 
   // Sends or receives all of the pieces. The time limit is on silence: on the wait for the next
@@ -109,9 +106,6 @@ class Channel {
   Io receive_at_least(iovec* pieces, std::size_t count, std::size_t needed, Duration silence_limit,
                       std::size_t& received);
   std::size_t take_ahead(void* to, std::size_t bytes);
-  // A wrapped copy of the pieces: what is sent may be a guest's memory.
-  iovec wrapped(const iovec* pieces, std::size_t count);
-  void unwrap(const iovec* pieces, std::size_t bytes);
   Io wait_for_passage(iovec* pieces, std::size_t count, Duration silence_limit);
   bool is_broken() const { return faults_ != nullptr && faults_->is_broken(); }
   // With faults, a wait is cut into slices, in each of which they are looked at.
@@ -121,8 +115,6 @@ class Channel {
   Fd socket_;
   Signal& signal_;
   const std::unique_ptr<DataFaults> faults_;
-  const std::unique_ptr<DataCipher> cipher_;
-  std::vector<std::byte> wrapped_;    // reused
   std::unique_ptr<SplicePipe> pipe_;  // created on first use
   std::string reason_;
   // Received, but not asked for yet: [ahead_at_, ahead_end_).

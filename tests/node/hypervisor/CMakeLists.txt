@@ -4,7 +4,6 @@ target_link_libraries(two_hypervisors PUBLIC hypervisor project_options GTest::g
 
 failsim_test(hypervisor_test
   SOURCES
-    channel_cipher_test.cc
     checksum_test.cc
     corrupted_stream_test.cc
     frames_test.cc
