@@ -25,6 +25,7 @@ class FileDescriptor {
   ~FileDescriptor();
 
   int get() const { return fd_; }
+  bool valid() const { return fd_ >= 0; }
   // The caller has to close the result.
   int release() { return std::exchange(fd_, -1); }
 

@@ -68,23 +68,6 @@ const sockaddr* plain(const sockaddr_in& address) {
 
 }  // namespace
 
-Fd& Fd::operator=(Fd&& other) noexcept {
-  if (this != &other) {
-    reset();
-    number_ = other.release();
-  }
-  return *this;
-}
-
-int Fd::release() {
-  return std::exchange(number_, -1);
-}
-
-void Fd::reset() {
-  if (number_ >= 0) close(number_);
-  number_ = -1;
-}
-
 Signal::Signal() : event_(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)) {}
 
 void Signal::wake() {
@@ -110,7 +93,7 @@ void Signal::wait(Time until) {
   drain();
 }
 
-Channel::Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults)
+Channel::Channel(FileDescriptor socket, Signal& signal, std::unique_ptr<DataFaults> faults)
     : socket_(std::move(socket)), signal_(signal), faults_(std::move(faults)) {}
 
 Channel::~Channel() = default;
@@ -303,7 +286,7 @@ Io Channel::pause(Time until) {
   return signal_.aborted() ? Io::kAborted : Io::kDone;
 }
 
-Result<Fd> listen_on(const std::string& address, std::uint16_t port) {
+Result<FileDescriptor> listen_on(const std::string& address, std::uint16_t port) {
   const std::string where = address + ":" + std::to_string(port);
   const auto refused = [&](const std::string& why) {
     return Error{Code::kInvalidParameter,
@@ -312,7 +295,7 @@ Result<Fd> listen_on(const std::string& address, std::uint16_t port) {
   };
   sockaddr_in local{};
   if (!fill_address(address, port, local)) return refused("it is not an IPv4 address");
-  Fd socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  FileDescriptor socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   if (!socket_fd.valid()) return refused(message_of(errno));
   const int on = 1;
   setsockopt(socket_fd.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
@@ -321,7 +304,7 @@ Result<Fd> listen_on(const std::string& address, std::uint16_t port) {
       ::listen(socket_fd.get(), SOMAXCONN) != 0) {
     return refused(message_of(errno));
   }
-  return Result<Fd>(std::move(socket_fd));
+  return Result<FileDescriptor>(std::move(socket_fd));
 }
 
 // Buffer sizes are left to the kernel: every fixed size from 256 KiB to 4 MiB is slower.
@@ -337,19 +320,19 @@ void tune_for_bulk(int socket_number) {
   }
 }
 
-Fd connect_to(const std::string& local, const std::string& peer, std::uint16_t port, Signal& signal,
-              Duration limit, Io& outcome, std::string& reason) {
+FileDescriptor connect_to(const std::string& local, const std::string& peer, std::uint16_t port,
+                          Signal& signal, Duration limit, Io& outcome, std::string& reason) {
   outcome = Io::kClosed;
   sockaddr_in from{};
   sockaddr_in to{};
   if (!fill_address(local, 0, from) || !fill_address(peer, port, to)) {
     reason = "'" + peer + "' is not an IPv4 address";
-    return Fd();
+    return FileDescriptor();
   }
-  Fd socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  FileDescriptor socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   if (!socket_fd.valid() || bind(socket_fd.get(), plain(from), sizeof from) != 0) {
     reason = message_of(errno);
-    return Fd();
+    return FileDescriptor();
   }
   tune_for_bulk(socket_fd.get());
   if (connect(socket_fd.get(), plain(to), sizeof to) == 0) {
@@ -364,11 +347,11 @@ Fd connect_to(const std::string& local, const std::string& peer, std::uint16_t p
     if ((waited[1].revents & POLLIN) != 0) signal.drain();
     if (signal.aborted()) {
       outcome = Io::kAborted;
-      return Fd();
+      return FileDescriptor();
     }
     if (ready == 0) {
       outcome = Io::kTimedOut;
-      return Fd();
+      return FileDescriptor();
     }
     if (waited[0].revents == 0) {
       errno = EINTR;
@@ -384,7 +367,7 @@ Fd connect_to(const std::string& local, const std::string& peer, std::uint16_t p
     errno = error;
   }
   reason = message_of(errno);
-  return Fd();
+  return FileDescriptor();
 }
 
 }  // namespace failsim::node

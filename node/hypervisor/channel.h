@@ -18,26 +18,9 @@
 #include "cluster/base/error.h"
 #include "cluster/base/time.h"
 #include "node/hypervisor/fault_seam.h"
+#include "storage/posix_file.h"
 
 namespace failsim::node {
-
-// Owns a file descriptor.
-class Fd {
- public:
-  Fd() = default;
-  explicit Fd(int number) : number_(number) {}
-  Fd(Fd&& other) noexcept : number_(other.release()) {}
-  Fd& operator=(Fd&& other) noexcept;
-  ~Fd() { reset(); }
-
-  int get() const { return number_; }
-  bool valid() const { return number_ >= 0; }
-  int release();
-  void reset();
-
- private:
-  int number_ = -1;
-};
 
 // Wakes the one thread that waits for it. What it is woken for lies elsewhere, as a state: a
 // wake-up may come for nothing and several may come as one.
@@ -56,7 +39,7 @@ class Signal {
   void wait(Time until);
 
  private:
-  Fd event_;
+  FileDescriptor event_;
   std::atomic<bool> aborted_ = false;
 };
 
@@ -67,7 +50,7 @@ enum class Io { kDone, kAborted, kClosed, kTimedOut };
 class Channel {
  public:
   // `signal` must outlive the channel. Without `faults`, which is usual, nothing is ever broken.
-  Channel(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults = nullptr);
+  Channel(FileDescriptor socket, Signal& signal, std::unique_ptr<DataFaults> faults = nullptr);
   ~Channel();
 
   // Sends or receives all of the pieces. The time limit is on silence: on the wait for the next
@@ -93,7 +76,7 @@ class Channel {
   std::vector<std::byte> last_words(std::size_t bytes_max);
 
   // The socket, for another channel: what was read ahead of what was asked for is lost.
-  Fd release() { return std::move(socket_); }
+  FileDescriptor release() { return std::move(socket_); }
 
   // Why the last call was kClosed, for people.
   const std::string& reason() const { return reason_; }
@@ -112,7 +95,7 @@ class Channel {
   Time look_up_at(Time until) const;
   Io closed(const std::string& why);
 
-  Fd socket_;
+  FileDescriptor socket_;
   Signal& signal_;
   const std::unique_ptr<DataFaults> faults_;
   std::unique_ptr<SplicePipe> pipe_;  // created on first use
@@ -124,11 +107,11 @@ class Channel {
 };
 
 // A listening socket, or why not.
-Result<Fd> listen_on(const std::string& address, std::uint16_t port);
+Result<FileDescriptor> listen_on(const std::string& address, std::uint16_t port);
 // Prepares a connected or connecting socket for bulk data.
 void tune_for_bulk(int socket);
 // Connects from `local` to `peer`; kClosed in `outcome` comes with a reason.
-Fd connect_to(const std::string& local, const std::string& peer, std::uint16_t port, Signal& signal,
-              Duration limit, Io& outcome, std::string& reason);
+FileDescriptor connect_to(const std::string& local, const std::string& peer, std::uint16_t port,
+                          Signal& signal, Duration limit, Io& outcome, std::string& reason);
 
 }  // namespace failsim::node

@@ -25,13 +25,13 @@ constexpr std::size_t kVisitorsMax = 64;
 constexpr Duration kHelloLimit = 5 * kSecond;
 
 // Why the connection is closed, in a sentence; it fits into the socket, for nothing else was sent.
-void refuse(const Fd& visitor, const std::string& why) {
+void refuse(const FileDescriptor& visitor, const std::string& why) {
   const std::vector<std::byte> frame =
       message_frame(FrameType::kRefusal, "a data connection was refused: " + why);
   send(visitor.get(), frame.data(), frame.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 
-void refuse_corrupted(const Fd& visitor) {
+void refuse_corrupted(const FileDescriptor& visitor) {
   refuse(visitor,
          "its first frame was corrupted on the way, as its checksum shows; check the network "
          "between the nodes");
@@ -42,13 +42,14 @@ void refuse_corrupted(const Fd& visitor) {
 Result<std::unique_ptr<DataListener>> DataListener::open(const std::string& address,
                                                          std::uint16_t port, const Secret& secret,
                                                          Accept accept) {
-  Result<Fd> socket = listen_on(address, port);
+  Result<FileDescriptor> socket = listen_on(address, port);
   if (!socket.ok()) return socket.error();
   return std::unique_ptr<DataListener>(new DataListener(
       socket.take(), address + ":" + std::to_string(port), secret, std::move(accept)));
 }
 
-DataListener::DataListener(Fd socket, std::string address, const Secret& secret, Accept accept)
+DataListener::DataListener(FileDescriptor socket, std::string address, const Secret& secret,
+                           Accept accept)
     : socket_(std::move(socket)),
       address_(std::move(address)),
       secret_(secret),
@@ -86,7 +87,7 @@ void DataListener::run() {
 
 void DataListener::accept_all() {
   for (;;) {
-    Fd visitor(accept4(socket_.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+    FileDescriptor visitor(accept4(socket_.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!visitor.valid()) return;
     // Those who belong here are heard within a millisecond: who says nothing makes room for them.
     if (visitors_.size() == kVisitorsMax) visitors_.pop_front();

@@ -23,7 +23,7 @@ class DataListener {
  public:
   // Takes the socket if the connection is expected; otherwise leaves it, and its peer is told that
   // nobody expects it. Called on the listener's thread.
-  using Accept = std::function<bool(const pb::TransferHello& hello, Fd& socket)>;
+  using Accept = std::function<bool(const pb::TransferHello& hello, FileDescriptor& socket)>;
 
   static Result<std::unique_ptr<DataListener>> open(const std::string& address, std::uint16_t port,
                                                     const Secret& secret, Accept accept);
@@ -33,7 +33,7 @@ class DataListener {
  private:
   // A connection that has not said yet what it is for.
   struct Visitor {
-    Fd socket;
+    FileDescriptor socket;
     Callee callee;
     Time until = 0;
     std::string bytes = {};
@@ -42,7 +42,7 @@ class DataListener {
     bool is_gone = false;      // nothing more will come, or is wanted
   };
 
-  DataListener(Fd socket, std::string address, const Secret& secret, Accept accept);
+  DataListener(FileDescriptor socket, std::string address, const Secret& secret, Accept accept);
   void run();
   void accept_all();
   // Whether so many bytes have come.
@@ -53,7 +53,7 @@ class DataListener {
   // Of whom the whole hello was read.
   void hand_on(Visitor& visitor, std::uint32_t checksum);
 
-  Fd socket_;
+  FileDescriptor socket_;
   const std::string address_;
   const Secret secret_;
   const Accept accept_;

@@ -34,9 +34,11 @@ Result<std::unique_ptr<HypervisorImpl>> HypervisorImpl::open(const HypervisorCon
   std::unique_ptr<HypervisorImpl> hypervisor(
       new HypervisorImpl(config, std::move(seams), std::move(report)));
   HypervisorImpl* self = hypervisor.get();
-  Result<std::unique_ptr<DataListener>> listener = DataListener::open(
-      config.address, config.data_port, config.secret,
-      [self](const pb::TransferHello& hello, Fd& socket) { return self->accept(hello, socket); });
+  Result<std::unique_ptr<DataListener>> listener =
+      DataListener::open(config.address, config.data_port, config.secret,
+                         [self](const pb::TransferHello& hello, FileDescriptor& socket) {
+                           return self->accept(hello, socket);
+                         });
   if (!listener.ok()) return listener.error();
   hypervisor->listener_ = listener.take();
   return hypervisor;
@@ -226,7 +228,7 @@ void HypervisorImpl::start_service() {
 
 // ---- what others ask for ------------------------------------------------------------------------
 
-bool HypervisorImpl::accept(const pb::TransferHello& hello, Fd& socket) {
+bool HypervisorImpl::accept(const pb::TransferHello& hello, FileDescriptor& socket) {
   const std::lock_guard lock(mutex_);
   const auto found = transfers_.find(hello.vm());
   if (found == transfers_.end() || found->second.target == nullptr) return false;

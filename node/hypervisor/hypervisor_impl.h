@@ -67,7 +67,7 @@ class HypervisorImpl : public Hypervisor {
   void start_target(const TransferOrder& order);
   void drop(const TransferOrder& order);
   void learn_link(const TransferSource& source);
-  bool accept(const pb::TransferHello& hello, Fd& socket);
+  bool accept(const pb::TransferHello& hello, FileDescriptor& socket);
   std::optional<Image> take_image(const std::string& vm, TaskId job, std::uint64_t attempt,
                                   std::string& why);
   ReportTransfer transfer_reporter();

@@ -35,13 +35,13 @@ PageFollower::~PageFollower() {
   map_->set_wanted({});
 }
 
-void PageFollower::accept(Fd socket) {
+void PageFollower::accept(FileDescriptor socket) {
   const std::lock_guard lock(mutex_);
   socket_ = std::move(socket);
   signal_.wake();
 }
 
-Fd PageFollower::take_socket() {
+FileDescriptor PageFollower::take_socket() {
   const std::lock_guard lock(mutex_);
   return std::move(socket_);
 }
@@ -57,7 +57,7 @@ bool PageFollower::is_complete() const {
 
 void PageFollower::follow() {
   while (!is_complete() && !signal_.aborted()) {
-    Fd socket = take_socket();
+    FileDescriptor socket = take_socket();
     if (!socket.valid()) {
       signal_.wait(kNever);
       continue;

@@ -29,14 +29,14 @@ class PageFollower {
   ~PageFollower();
 
   // From any thread: the newest connection counts.
-  void accept(Fd socket);
+  void accept(FileDescriptor socket);
 
   // Until everything is here, or the signal aborts.
   void follow();
 
  private:
   bool is_complete() const;
-  Fd take_socket();
+  FileDescriptor take_socket();
   bool has_socket();
   void receive_from(Channel& channel);
   Io say_what_is_missing(Channel& channel);
@@ -49,7 +49,7 @@ class PageFollower {
   Signal& signal_;
   const Faults faults_;
   std::mutex mutex_;
-  Fd socket_;
+  FileDescriptor socket_;
 
   // ---- of its thread ----
   std::uint64_t modelled_bytes_left_;

@@ -26,7 +26,7 @@ Io send_frame(Channel& channel, std::vector<std::byte> frame, Duration silence_l
 }
 
 // Each side proves that it belongs to the cluster.
-Io introduce(Fd& socket, const SourceRoute& route, Signal& signal, Duration limit,
+Io introduce(FileDescriptor& socket, const SourceRoute& route, Signal& signal, Duration limit,
              std::string& reason) {
   const Caller caller(route.secret, Service::kData,
                       route.peer_address + ":" + std::to_string(route.port));
@@ -78,7 +78,7 @@ bool SourceConnections::connect() {
 bool SourceConnections::connect(std::uint32_t stream) {
   Io outcome = Io::kClosed;
   std::string reason;
-  Fd socket = open(kSetupSilenceLimit, outcome, reason);
+  FileDescriptor socket = open(kSetupSilenceLimit, outcome, reason);
   const std::string doing = "connecting to the data port of " + route_.peer;
   if (outcome == Io::kClosed) {
     return reports_.fail(VMTaskResult::kUnexpectedError, doing + " failed: " + reason,
@@ -93,9 +93,9 @@ bool SourceConnections::connect(std::uint32_t stream) {
 }
 
 // Stream by stream, so that all but this one wait for nothing: one signal will do.
-Fd SourceConnections::open(Duration limit, Io& outcome, std::string& reason) {
-  Fd socket = connect_to(route_.local_address, route_.peer_address, route_.port, signals_.of(0),
-                         limit, outcome, reason);
+FileDescriptor SourceConnections::open(Duration limit, Io& outcome, std::string& reason) {
+  FileDescriptor socket = connect_to(route_.local_address, route_.peer_address, route_.port,
+                                     signals_.of(0), limit, outcome, reason);
   if (outcome == Io::kDone) outcome = introduce(socket, route_, signals_.of(0), limit, reason);
   return socket;
 }
@@ -181,7 +181,7 @@ bool SourceConnections::await_close() {
 std::unique_ptr<Channel> SourceConnections::connect_for_pages() {
   Io outcome = Io::kClosed;
   std::string reason;
-  Fd socket = open(kReconnectLimit, outcome, reason);
+  FileDescriptor socket = open(kReconnectLimit, outcome, reason);
   if (outcome != Io::kDone) return nullptr;
   // What the guest waits for stands behind little that the system has not sent yet.
   setsockopt(socket.get(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &kUnsentBytesMost,

@@ -71,7 +71,8 @@ class SourceConnections {
  private:
   // One connection and what sends on it. Never moved.
   struct Stream {
-    Stream(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults, SharedLink& link)
+    Stream(FileDescriptor socket, Signal& signal, std::unique_ptr<DataFaults> faults,
+           SharedLink& link)
         : channel(std::move(socket), signal, std::move(faults)), sender(channel, link) {}
     Channel channel;
     PageSender sender;
@@ -80,7 +81,7 @@ class SourceConnections {
   bool connect(std::uint32_t stream);
   bool hear_welcome(std::uint32_t stream);
   // A connection whose two sides know the cluster's secret; otherwise the reason is told.
-  Fd open(Duration limit, Io& outcome, std::string& reason);
+  FileDescriptor open(Duration limit, Io& outcome, std::string& reason);
   std::unique_ptr<DataFaults> faults() const;
   pb::TransferHello hello() const;
   // Why the target has closed the connection, if it has said so.

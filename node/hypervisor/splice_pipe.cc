@@ -26,8 +26,8 @@ void block_sigpipe() {
 SplicePipe::SplicePipe() {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_NONBLOCK | O_CLOEXEC) != 0) return;
-  read_end_ = Fd(ends[0]);
-  write_end_ = Fd(ends[1]);
+  read_end_ = FileDescriptor(ends[0]);
+  write_end_ = FileDescriptor(ends[1]);
   // If the quota is used up, the pipe keeps its size and merely needs more calls.
   fcntl(write_end_.get(), F_SETPIPE_SZ, kPipeBytes);
 }
@@ -50,8 +50,8 @@ std::optional<ssize_t> SplicePipe::send(int socket, std::span<const iovec> piece
 
 // Nothing is lost with the pipe, because its content was not yet reported as sent.
 std::nullopt_t SplicePipe::give_up() {
-  read_end_.reset();
-  write_end_.reset();
+  read_end_ = FileDescriptor();
+  write_end_ = FileDescriptor();
   return std::nullopt;
 }
 

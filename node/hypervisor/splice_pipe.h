@@ -34,8 +34,8 @@ class SplicePipe {
  private:
   std::nullopt_t give_up();
 
-  Fd read_end_;
-  Fd write_end_;
+  FileDescriptor read_end_;
+  FileDescriptor write_end_;
   std::size_t queued_bytes_ = 0;  // the first bytes of the pieces, which are already in the pipe
 };
 

@@ -26,7 +26,7 @@ TargetStreams::TargetStreams(const TransferOrder& order, Nodes nodes, StreamSign
       memory_(memory),
       touched_(memory.pages()) {}
 
-void TargetStreams::add(Fd socket, std::unique_ptr<DataFaults> faults) {
+void TargetStreams::add(FileDescriptor socket, std::unique_ptr<DataFaults> faults) {
   const auto stream = static_cast<std::uint32_t>(streams_.size());
   streams_.push_back(std::make_unique<Stream>(std::move(socket), signals_.of(stream),
                                               std::move(faults), memory_, touched_, stream,

@@ -47,7 +47,7 @@ class TargetStreams {
                 GuestMemory& memory);
 
   // The connection of the next stream.
-  void add(Fd socket, std::unique_ptr<DataFaults> faults);
+  void add(FileDescriptor socket, std::unique_ptr<DataFaults> faults);
   // Once, when all are there: welcomes each stream,
   // and receives until all have come to their ends. False if one ended too early: `failure`
   // says why, or has no message if the signals were aborted from outside.
@@ -58,8 +58,8 @@ class TargetStreams {
  private:
   // One connection and what it brings. Never moved.
   struct Stream {
-    Stream(Fd socket, Signal& signal, std::unique_ptr<DataFaults> faults, GuestMemory& memory,
-           TouchedPages& touched, std::uint32_t stream, std::uint32_t streams)
+    Stream(FileDescriptor socket, Signal& signal, std::unique_ptr<DataFaults> faults,
+           GuestMemory& memory, TouchedPages& touched, std::uint32_t stream, std::uint32_t streams)
         : channel(std::move(socket), signal, std::move(faults)),
           receiver(channel, memory, touched, stream, streams) {}
     Channel channel;

@@ -53,7 +53,7 @@ void TransferTarget::repeat_report() {
   if (last_report_ && !dropped()) report_(*last_report_);
 }
 
-bool TransferTarget::accept(const pb::TransferHello& hello, Fd& socket) {
+bool TransferTarget::accept(const pb::TransferHello& hello, FileDescriptor& socket) {
   const bool expected =
       hello.version() == kDataPathVersion && hello.cluster_id() == site_.cluster_id &&
       hello.vm() == order_.vm && hello.job() == order_.job && hello.attempt() == order_.attempt &&
@@ -136,7 +136,7 @@ bool TransferTarget::wait_for_connections() {
     signal_.wait(until);
   }
   const std::lock_guard lock(mutex_);
-  for (Fd& socket : sockets_) streams_->add(std::move(socket), connection_faults());
+  for (FileDescriptor& socket : sockets_) streams_->add(std::move(socket), connection_faults());
   return true;
 }
 

@@ -62,7 +62,7 @@ class TransferTarget {
   void drop();
   void repeat_report();
   // Takes the connection if it is for exactly this transfer and the first one of its stream.
-  bool accept(const pb::TransferHello& hello, Fd& socket);
+  bool accept(const pb::TransferHello& hello, FileDescriptor& socket);
   // The image, once, if all of it is here, or will follow.
   std::optional<Image> take_image(std::string& why);
 
@@ -96,7 +96,7 @@ class TransferTarget {
   std::atomic<bool> dropped_ = false;
   std::mutex mutex_;
   bool ready_ = false;       // connections may come
-  std::vector<Fd> sockets_;  // accepted, not yet taken by the thread; one a stream
+  std::vector<FileDescriptor> sockets_;  // accepted, not yet taken by the thread; one a stream
   std::vector<bool> connected_;
   std::optional<Image> image_;  // complete
   bool taken_ = false;

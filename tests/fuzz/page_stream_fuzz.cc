@@ -62,9 +62,9 @@ void receive(std::span<const std::byte> stream, std::uint32_t index, std::uint32
   int ends[2];
   require(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends) == 0);
   Signal signal;
-  Channel in{Fd(ends[0]), signal};
+  Channel in{FileDescriptor(ends[0]), signal};
   {
-    const Fd out(ends[1]);
+    const FileDescriptor out(ends[1]);
     const ssize_t sent = send(out.get(), stream.data(), stream.size(), MSG_NOSIGNAL);
     require(sent == static_cast<ssize_t>(stream.size()));
   }

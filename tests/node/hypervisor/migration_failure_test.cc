@@ -280,7 +280,7 @@ TEST_F(MigrationFailure, AVmThatIsNotHereCannotBeSent) {
 
 // A peer that reads nothing, as a stopped process: the socket is full, and the drop is immediate.
 TEST_F(MigrationFailure, AStalledPeerDoesNotDelayTheDrop) {
-  const Fd listener(socket(AF_INET, SOCK_STREAM, 0));
+  const FileDescriptor listener(socket(AF_INET, SOCK_STREAM, 0));
   const int on = 1;  // connections of the test before may linger
   ASSERT_EQ(setsockopt(listener.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on), 0);
   sockaddr_in address{};
@@ -290,7 +290,7 @@ TEST_F(MigrationFailure, AStalledPeerDoesNotDelayTheDrop) {
   ASSERT_EQ(bind(listener.get(), reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
   ASSERT_EQ(::listen(listener.get(), 1), 0);
   one.order(vm.transfer(kSource, kStream, 3));
-  const Fd peer(accept(listener.get(), nullptr, nullptr));
+  const FileDescriptor peer(accept(listener.get(), nullptr, nullptr));
   prove_as_callee(peer.get(), Secret(), Service::kData, data_port_of(3));
   std::vector<std::byte> welcome;
   append_header({FrameType::kWelcome, 0, 0}, welcome);
@@ -330,7 +330,7 @@ TEST_F(MigrationFailure, ATargetWithoutDescriptorsSaysSo) {
 
 TEST_F(MigrationFailure, GarbageOnTheDataPortIsRefusedAndDropped) {
   prepare();
-  const Fd client(socket(AF_INET, SOCK_STREAM, 0));
+  const FileDescriptor client(socket(AF_INET, SOCK_STREAM, 0));
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(TestNode::kPort);

@@ -78,7 +78,7 @@ class SlowPostCopy : public testing::Test {
     const std::lock_guard lock(mutex_);
     connections_.emplace_back(ends[0]);
     changed_.notify_all();
-    return std::make_unique<Channel>(Fd(ends[1]), signal_);
+    return std::make_unique<Channel>(FileDescriptor(ends[1]), signal_);
   }
 
   MemoryBudget budget_{kServedPages * kPageBytes};
@@ -88,7 +88,7 @@ class SlowPostCopy : public testing::Test {
   Signal own_signal_;
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<Fd> connections_;
+  std::deque<FileDescriptor> connections_;
   std::thread server_;
 };
 

@@ -31,8 +31,8 @@ class PageStreams : public testing::Test {
     ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends), 0);
     rounds.reset();
     sender.reset();
-    out.emplace(Fd(ends[0]), out_signal);
-    in.emplace(Fd(ends[1]), in_signal);
+    out.emplace(FileDescriptor(ends[0]), out_signal);
+    in.emplace(FileDescriptor(ends[1]), in_signal);
     link.emplace(limit);
     sender.emplace(*out, *link);
     rounds.emplace(*sender, *link, source, RoundSender::Place{0, 1, compress});

@@ -29,7 +29,7 @@ SourceRoute route_to_target() {
   return route;
 }
 
-void say(const Fd& socket, const std::vector<std::byte>& bytes) {
+void say(const FileDescriptor& socket, const std::vector<std::byte>& bytes) {
   EXPECT_EQ(send(socket.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL),
             static_cast<ssize_t>(bytes.size()));
 }
@@ -53,7 +53,7 @@ std::string SourceParts::failure() const {
 
 TargetPort::TargetPort(Answer answer) {
   auto accept = [connected = connected_.get(), mutex = mutex_.get(), answer = std::move(answer)](
-                    const pb::TransferHello& hello, Fd& socket) {
+                    const pb::TransferHello& hello, FileDescriptor& socket) {
     const std::vector<std::byte> bytes = answer(hello);
     if (bytes.empty()) return false;
     const std::lock_guard lock(*mutex);

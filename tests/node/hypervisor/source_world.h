@@ -46,7 +46,7 @@ class TargetPort {
  private:
   struct Connected {
     pb::TransferHello hello;
-    Fd socket;
+    FileDescriptor socket;
   };
   // Written by the thread of the listener.
   std::unique_ptr<std::mutex> mutex_ = std::make_unique<std::mutex>();

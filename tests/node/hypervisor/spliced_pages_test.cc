@@ -64,8 +64,8 @@ class SplicedPages : public testing::Test {
     ASSERT_TRUE(target.map());
     std::array<int, 2> ends{};
     ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends.data()), 0);
-    out.emplace(Fd(ends[0]), out_signal, std::make_unique<PageCorrupter>(corrupts));
-    in.emplace(Fd(ends[1]), in_signal);
+    out.emplace(FileDescriptor(ends[0]), out_signal, std::make_unique<PageCorrupter>(corrupts));
+    in.emplace(FileDescriptor(ends[1]), in_signal);
     sender.emplace(*out, link);
     receiver.emplace(*in, target, touched, 0, 1);
     for (std::uint64_t page = 0; page < 4; ++page) write(page, 1);

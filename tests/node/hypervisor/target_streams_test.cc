@@ -44,11 +44,11 @@ class TargetOfStreams : public testing::Test {
     ASSERT_TRUE(is_modelled || memory->map());
     streams.emplace(order, TargetStreams::Nodes{.source = "node1", .target = "node2"}, signals,
                     *memory);
-    for (Fd& source : sources) {
+    for (FileDescriptor& source : sources) {
       int ends[2];
       ASSERT_EQ(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends), 0);
-      source = Fd(ends[0]);
-      streams->add(Fd(ends[1]), nullptr);
+      source = FileDescriptor(ends[0]);
+      streams->add(FileDescriptor(ends[1]), nullptr);
     }
   }
   MemoryBudget& reserved() {
@@ -90,7 +90,7 @@ class TargetOfStreams : public testing::Test {
     from.update_checksum(page);
     if (is_dirty) from.dirty().set(page);
     Signal signal;
-    Channel channel(Fd(dup(sources[stream].get())), signal);
+    Channel channel(FileDescriptor(dup(sources[stream].get())), signal);
     SharedLink link{0};
     PageSender sender(channel, link);
     PageRuns runs;
@@ -132,7 +132,7 @@ class TargetOfStreams : public testing::Test {
   StreamSignals signals{kStreams};
   MemoryBudget budget{64 * kMebibyte};
   std::unique_ptr<GuestMemory> memory;
-  std::array<Fd, kStreams> sources;
+  std::array<FileDescriptor, kStreams> sources;
   std::optional<TargetStreams> streams;
   Failure failure;
 };
