@@ -28,10 +28,6 @@ namespace {
 constexpr Duration kFaultSlice = 10 * kMillisecond;
 constexpr const char* kReset = "the connection was reset";
 
-std::string message_of(int error) {
-  return std::strerror(error);
-}
-
 timespec timespec_of(Duration duration) {
   const Duration wait = std::max<Duration>(0, duration);
   return {static_cast<time_t>(wait / kSecond), static_cast<long>(wait % kSecond)};
@@ -103,6 +99,28 @@ Io Channel::closed(const std::string& why) {
   return Io::kClosed;
 }
 
+Io Channel::connect(const std::string& local, const std::string& peer, std::uint16_t port,
+                    Duration limit) {
+  sockaddr_in from{};
+  sockaddr_in to{};
+  if (!fill_address(local, 0, from) || !fill_address(peer, port, to)) {
+    return closed("'" + peer + "' is not an IPv4 address");
+  }
+  socket_ = FileDescriptor(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (!socket_.valid() || bind(socket_.get(), plain(from), sizeof from) != 0) {
+    return closed(std::strerror(errno));
+  }
+  tune_for_bulk(socket_.get());
+  if (::connect(socket_.get(), plain(to), sizeof to) == 0) return Io::kDone;
+  if (errno != EINPROGRESS && errno != EINTR) return closed(std::strerror(errno));
+  const Io waited = wait_for(POLLOUT, limit);
+  if (waited != Io::kDone) return waited;
+  int error = 0;
+  socklen_t size = sizeof error;
+  getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &error, &size);
+  return error == 0 ? Io::kDone : closed(std::strerror(error));
+}
+
 Io Channel::wait_for(short events, Duration silence_limit) {
   const Time until = boottime_now() + silence_limit;
   for (;;) {
@@ -111,7 +129,7 @@ Io Channel::wait_for(short events, Duration silence_limit) {
     pollfd waited[2] = {{socket_.get(), events, 0}, {signal_.fd(), POLLIN, 0}};
     const timespec limit = timespec_of(look_up_at(until) - boottime_now());
     const int ready = ppoll(waited, 2, &limit, nullptr);
-    if (ready < 0 && errno != EINTR) return closed(message_of(errno));
+    if (ready < 0 && errno != EINTR) return closed(std::strerror(errno));
     if (ready <= 0) {
       if (boottime_now() >= until) return Io::kTimedOut;
       continue;
@@ -170,10 +188,15 @@ Io Channel::send(iovec* pieces, std::size_t count, Duration silence_limit,
       const Io waited = wait_for(POLLOUT, silence_limit);
       if (waited != Io::kDone) return waited;
     } else if (errno != EINTR) {
-      return closed(message_of(errno));
+      return closed(std::strerror(errno));
     }
   }
   return Io::kDone;
+}
+
+Io Channel::send(std::span<const std::byte> bytes, Duration silence_limit) {
+  iovec piece{const_cast<std::byte*>(bytes.data()), bytes.size()};  // The bytes are only read.
+  return send(&piece, 1, silence_limit);
 }
 
 Io Channel::receive(iovec* pieces, std::size_t count, Duration silence_limit) {
@@ -231,7 +254,7 @@ Io Channel::receive_at_least(iovec* pieces, std::size_t count, std::size_t neede
       const Io waited = wait_for(POLLIN, silence_limit);
       if (waited != Io::kDone) return waited;
     } else if (errno != EINTR) {
-      return closed(message_of(errno));
+      return closed(std::strerror(errno));
     }
   }
   return Io::kDone;
@@ -256,34 +279,30 @@ std::vector<std::byte> Channel::last_words(std::size_t bytes_max) {
   return words;
 }
 
+bool Channel::poll_once(short events, Time until) {
+  until = look_up_at(until);
+  pollfd waited[2] = {{socket_.get(), events, 0}, {signal_.fd(), POLLIN, 0}};
+  const timespec limit = timespec_of(until == kNever ? 0 : until - boottime_now());
+  if (ppoll(waited, 2, until == kNever ? nullptr : &limit, nullptr) <= 0) return false;
+  if ((waited[1].revents & POLLIN) != 0) signal_.drain();
+  return waited[0].revents != 0;
+}
+
 Io Channel::await_input(Time until, bool& readable) {
   readable = ahead_end_ > ahead_at_;
   if (signal_.aborted()) return Io::kAborted;
   if (is_broken()) return closed(kReset);
   if (readable) return Io::kDone;
-  until = look_up_at(until);
-  pollfd waited[2] = {{socket_.get(), POLLIN, 0}, {signal_.fd(), POLLIN, 0}};
-  const timespec limit = timespec_of(until == kNever ? 0 : until - boottime_now());
-  if (ppoll(waited, 2, until == kNever ? nullptr : &limit, nullptr) > 0) {
-    if ((waited[1].revents & POLLIN) != 0) signal_.drain();
-    readable = waited[0].revents != 0;  // the end of the connection, too: receive() tells
-  }
+  readable = poll_once(POLLIN, until);  // the end of the connection, too: receive() tells
   return signal_.aborted() ? Io::kAborted : Io::kDone;
 }
 
 Io Channel::pause(Time until) {
   if (signal_.aborted()) return Io::kAborted;
   if (is_broken()) return closed(kReset);
-  until = look_up_at(until);
-  pollfd waited[2] = {{socket_.get(), POLLRDHUP, 0}, {signal_.fd(), POLLIN, 0}};
-  const timespec limit = timespec_of(until == kNever ? 0 : until - boottime_now());
-  if (ppoll(waited, 2, until == kNever ? nullptr : &limit, nullptr) > 0) {
-    if ((waited[1].revents & POLLIN) != 0) signal_.drain();
-    if (!signal_.aborted() && waited[0].revents != 0) {
-      return closed("the other side closed the connection");
-    }
-  }
-  return signal_.aborted() ? Io::kAborted : Io::kDone;
+  const bool has_hung_up = poll_once(POLLRDHUP, until);
+  if (signal_.aborted()) return Io::kAborted;
+  return has_hung_up ? closed("the other side closed the connection") : Io::kDone;
 }
 
 Result<FileDescriptor> listen_on(const std::string& address, std::uint16_t port) {
@@ -296,13 +315,13 @@ Result<FileDescriptor> listen_on(const std::string& address, std::uint16_t port)
   sockaddr_in local{};
   if (!fill_address(address, port, local)) return refused("it is not an IPv4 address");
   FileDescriptor socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket_fd.valid()) return refused(message_of(errno));
+  if (!socket_fd.valid()) return refused(std::strerror(errno));
   const int on = 1;
   setsockopt(socket_fd.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   tune_for_bulk(socket_fd.get());  // accepted sockets inherit it
   if (bind(socket_fd.get(), plain(local), sizeof local) != 0 ||
       ::listen(socket_fd.get(), SOMAXCONN) != 0) {
-    return refused(message_of(errno));
+    return refused(std::strerror(errno));
   }
   return Result<FileDescriptor>(std::move(socket_fd));
 }
@@ -318,56 +337,6 @@ void tune_for_bulk(int socket_number) {
       break;
     }
   }
-}
-
-FileDescriptor connect_to(const std::string& local, const std::string& peer, std::uint16_t port,
-                          Signal& signal, Duration limit, Io& outcome, std::string& reason) {
-  outcome = Io::kClosed;
-  sockaddr_in from{};
-  sockaddr_in to{};
-  if (!fill_address(local, 0, from) || !fill_address(peer, port, to)) {
-    reason = "'" + peer + "' is not an IPv4 address";
-    return FileDescriptor();
-  }
-  FileDescriptor socket_fd(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket_fd.valid() || bind(socket_fd.get(), plain(from), sizeof from) != 0) {
-    reason = message_of(errno);
-    return FileDescriptor();
-  }
-  tune_for_bulk(socket_fd.get());
-  if (connect(socket_fd.get(), plain(to), sizeof to) == 0) {
-    outcome = Io::kDone;
-    return socket_fd;
-  }
-  const Time until = boottime_now() + limit;
-  while (errno == EINPROGRESS || errno == EINTR) {
-    pollfd waited[2] = {{socket_fd.get(), POLLOUT, 0}, {signal.fd(), POLLIN, 0}};
-    const timespec left = timespec_of(until - boottime_now());
-    const int ready = ppoll(waited, 2, &left, nullptr);
-    if ((waited[1].revents & POLLIN) != 0) signal.drain();
-    if (signal.aborted()) {
-      outcome = Io::kAborted;
-      return FileDescriptor();
-    }
-    if (ready == 0) {
-      outcome = Io::kTimedOut;
-      return FileDescriptor();
-    }
-    if (waited[0].revents == 0) {
-      errno = EINTR;
-      continue;
-    }
-    int error = 0;
-    socklen_t size = sizeof error;
-    getsockopt(socket_fd.get(), SOL_SOCKET, SO_ERROR, &error, &size);
-    if (error == 0) {
-      outcome = Io::kDone;
-      return socket_fd;
-    }
-    errno = error;
-  }
-  reason = message_of(errno);
-  return FileDescriptor();
 }
 
 }  // namespace failsim::node

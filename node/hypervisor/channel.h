@@ -53,12 +53,16 @@ class Channel {
   Channel(FileDescriptor socket, Signal& signal, std::unique_ptr<DataFaults> faults = nullptr);
   ~Channel();
 
+  // Opens the socket of a channel that was created without one. `local` and `peer` are addresses.
+  Io connect(const std::string& local, const std::string& peer, std::uint16_t port, Duration limit);
+
   // Sends or receives all of the pieces. The time limit is on silence: on the wait for the next
   // byte, not on the whole. The pieces are overwritten.
   // Pieces that lie within `spliced` may be passed to the kernel by reference. The peer then sees
   // any change that is made to them before it has read them.
   Io send(iovec* pieces, std::size_t count, Duration silence_limit,
           std::span<const std::byte> spliced = {});
+  Io send(std::span<const std::byte> bytes, Duration silence_limit);
   Io receive(iovec* pieces, std::size_t count, Duration silence_limit);
   // For what is small: reads ahead if more is there, so that a header, its runs and the seals
   // before it take one call together.
@@ -83,6 +87,8 @@ class Channel {
 
  private:
   Io wait_for(short events, Duration silence_limit);
+  // Waits for the events, the time or a wake-up. Returns true if the socket has an event.
+  bool poll_once(short events, Time until);
   // Sends some of the pieces, and returns what sendmsg() would return.
   ssize_t send_some(iovec* pieces, std::size_t count, std::span<const std::byte> spliced);
   // Reads until `needed` bytes of the pieces are filled, and what else is there into the rest.
@@ -110,8 +116,5 @@ class Channel {
 Result<FileDescriptor> listen_on(const std::string& address, std::uint16_t port);
 // Prepares a connected or connecting socket for bulk data.
 void tune_for_bulk(int socket);
-// Connects from `local` to `peer`; kClosed in `outcome` comes with a reason.
-FileDescriptor connect_to(const std::string& local, const std::string& peer, std::uint16_t port,
-                          Signal& signal, Duration limit, Io& outcome, std::string& reason);
 
 }  // namespace failsim::node

@@ -29,13 +29,7 @@ namespace failsim::node {
 // A page that the guest waits for stands behind one frame at most.
 inline constexpr std::uint32_t kFollowingPagesMax = 16;
 
-std::vector<std::byte> missing_frame(const std::vector<std::uint64_t>& words);
-std::vector<std::byte> wanted_frame(std::uint64_t page);
-
 Io send_following(Channel& channel, const GuestMemory& memory,
                   const std::vector<std::uint64_t>& pages);
-
-// The words of a body; its checksum is compared already.
-std::vector<std::uint64_t> decode_words(std::span<const std::byte> bytes);
 
 }  // namespace failsim::node

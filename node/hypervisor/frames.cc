@@ -49,6 +49,10 @@ void append_header(const FrameHeader& header, std::vector<std::byte>& out) {
   put(fast_crc32c(0, std::span(out).subspan(start)), out);
 }
 
+void append_words(const std::vector<std::uint64_t>& words, std::vector<std::byte>& out) {
+  for (const std::uint64_t word : words) put(word, out);
+}
+
 void append_runs(const std::vector<PageRun>& runs, std::vector<std::byte>& out) {
   for (const PageRun& run : runs) {
     put(run.first, out);
@@ -102,9 +106,15 @@ bool decode_copies(std::span<const std::byte> bytes, std::uint64_t pages,
   return true;
 }
 
+std::vector<std::uint64_t> decode_words(std::span<const std::byte> bytes) {
+  std::vector<std::uint64_t> words(bytes.size() / 8);
+  for (std::size_t i = 0; i < words.size(); ++i) words[i] = get(bytes.data() + 8 * i, 8);
+  return words;
+}
+
 void append_seals(const std::vector<std::uint64_t>& seals, std::vector<std::byte>& out) {
   const std::size_t start = out.size();
-  for (const std::uint64_t seal : seals) put(seal, out);
+  append_words(seals, out);
   put(std::uint64_t{fast_crc32c(0, std::span(out).subspan(start))}, out);
 }
 
@@ -116,6 +126,18 @@ bool decode_seals(std::span<const std::byte> bytes, std::vector<std::uint64_t>& 
     out.push_back(get(seals.data() + at, kSealBytes));
   }
   return true;
+}
+
+std::vector<std::byte> header_frame(const FrameHeader& header) {
+  std::vector<std::byte> frame;
+  append_header(header, frame);
+  return frame;
+}
+
+std::vector<std::byte> missing_frame(const std::vector<std::uint64_t>& words) {
+  std::vector<std::byte> body;
+  append_words(words, body);
+  return frame_of(FrameType::kMissingPages, body);
 }
 
 std::vector<std::byte> message_frame(FrameType type, const std::string& payload) {

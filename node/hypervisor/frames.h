@@ -119,6 +119,7 @@ inline constexpr std::uint64_t kHelloBytesMax = 64 * 1024;
 inline constexpr std::uint64_t kRefusalBytesMax = 4096;
 
 void append_header(const FrameHeader& header, std::vector<std::byte>& out);
+void append_words(const std::vector<std::uint64_t>& words, std::vector<std::byte>& out);
 void append_runs(const std::vector<PageRun>& runs, std::vector<std::byte>& out);
 void append_copies(const std::vector<PageCopy>& copies, std::vector<std::byte>& out);
 
@@ -132,11 +133,16 @@ std::optional<std::uint64_t> decode_runs(std::span<const std::byte> bytes, std::
 bool decode_copies(std::span<const std::byte> bytes, std::uint64_t pages,
                    std::vector<PageCopy>& out);
 
+// The words of a body; its checksum is compared already.
+std::vector<std::uint64_t> decode_words(std::span<const std::byte> bytes);
+
 // The seals of a frame, with their CRC.
 void append_seals(const std::vector<std::uint64_t>& seals, std::vector<std::byte>& out);
 // Appends the seals to `out`; false if they are not as they were sent.
 bool decode_seals(std::span<const std::byte> bytes, std::vector<std::uint64_t>& out);
 
+std::vector<std::byte> header_frame(const FrameHeader& header);
+std::vector<std::byte> missing_frame(const std::vector<std::uint64_t>& words);
 // A frame whose payload is this message.
 std::vector<std::byte> message_frame(FrameType type, const std::string& payload);
 // The sentence of a refusal, if the bytes are one and nothing else; otherwise empty. An acknowledge

@@ -83,23 +83,17 @@ void PageFollower::receive_from(Channel& channel) {
 }
 
 Io PageFollower::say_what_is_missing(Channel& channel) {
-  std::vector<std::byte> frame;
-  if (memory_->is_mapped()) {
-    frame = missing_frame(map_->missing());
-  } else {
-    append_header({FrameType::kMissingPages, 0, modelled_bytes_left_}, frame);
-  }
-  iovec piece{frame.data(), frame.size()};
-  return channel.send(&piece, 1, kSetupSilenceLimit);
+  const std::vector<std::byte> frame =
+      memory_->is_mapped() ? missing_frame(map_->missing())
+                           : header_frame({FrameType::kMissingPages, 0, modelled_bytes_left_});
+  return channel.send(frame, kSetupSilenceLimit);
 }
 
 Io PageFollower::ask_for_wanted(Channel& channel) {
   const std::optional<std::uint64_t> wanted = map_->wanted();
   if (!wanted || *wanted == asked_for_) return Io::kDone;
   asked_for_ = *wanted;
-  std::vector<std::byte> frame = wanted_frame(*wanted);
-  iovec piece{frame.data(), frame.size()};
-  return channel.send(&piece, 1, kSetupSilenceLimit);
+  return channel.send(header_frame({FrameType::kWantedPage, 0, *wanted}), kSetupSilenceLimit);
 }
 
 Io PageFollower::receive_frame(Channel& channel) {

@@ -90,9 +90,7 @@ bool PageReceiver::take_spliced(const FrameHeader& header) {
 }
 
 bool PageReceiver::take_acknowledge() {
-  std::vector<std::byte> answer = acknowledge_frame();
-  iovec piece{answer.data(), answer.size()};
-  if (!check(channel_.send(&piece, 1, kStreamSilenceLimit))) return false;
+  if (!check(channel_.send(acknowledge_frame(), kStreamSilenceLimit))) return false;
   return receive_seals(std::exchange(spliced_, {}), std::exchange(spliced_pages_, 0));
 }
 

@@ -170,10 +170,7 @@ Io PageServer::send_next(Channel& channel, const NoteSent& note_sent) {
   Io outcome = Io::kDone;
   if (pages.empty()) {
     modelled_bytes_left_ -= bytes;
-    std::vector<std::byte> frame;
-    append_header({FrameType::kModelled, 0, bytes}, frame);
-    iovec piece{frame.data(), frame.size()};
-    outcome = channel.send(&piece, 1, kStreamSilenceLimit);
+    outcome = channel.send(header_frame({FrameType::kModelled, 0, bytes}), kStreamSilenceLimit);
   } else {
     const Time began = boottime_now();
     outcome = send_following(channel, *memory_, pages);

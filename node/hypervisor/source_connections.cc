@@ -10,7 +10,6 @@
 #include "cluster/vm/guest_model.h"
 #include "node/guard/proof.h"
 #include "node/hypervisor/checksum.h"
-#include "node/hypervisor/following_frames.h"
 #include "node/hypervisor/frames.h"
 #include "node/hypervisor/transfer.h"
 
@@ -20,39 +19,8 @@ namespace {
 constexpr int kUnsentBytesMost = 128 * 1024;   // in post-copy
 constexpr Duration kReconnectLimit = kSecond;  // of a target that may not answer
 
-Io send_frame(Channel& channel, std::vector<std::byte> frame, Duration silence_limit) {
-  iovec piece{frame.data(), frame.size()};
-  return channel.send(&piece, 1, silence_limit);
-}
-
-// Each side proves that it belongs to the cluster.
-Io introduce(FileDescriptor& socket, const SourceRoute& route, Signal& signal, Duration limit,
-             std::string& reason) {
-  const Caller caller(route.secret, Service::kData,
-                      route.peer_address + ":" + std::to_string(route.port));
-  Channel channel(std::move(socket), signal);
-  const auto say = [&](std::string words) {
-    iovec piece{words.data(), words.size()};
-    return channel.send(&piece, 1, limit);
-  };
-  std::string reply(kReplyBytes, '\0');
-  iovec heard{reply.data(), reply.size()};
-  Io outcome = say(caller.opening());
-  if (outcome == Io::kDone) outcome = channel.receive(&heard, 1, limit);
-  const auto proof = caller.answer(reply);
-  if (outcome == Io::kDone && !proof) {
-    reason = "the program at that address does not know the secret of this cluster";
-    return Io::kClosed;
-  }
-  if (outcome == Io::kDone) outcome = say(*proof);
-  reason = channel.reason();
-  socket = channel.release();
-  return outcome;
-}
-
 Io send_hello(Channel& channel, const pb::TransferHello& hello, Duration silence_limit) {
-  return send_frame(channel, message_frame(FrameType::kHello, hello.SerializeAsString()),
-                    silence_limit);
+  return channel.send(message_frame(FrameType::kHello, hello.SerializeAsString()), silence_limit);
 }
 
 }  // namespace
@@ -94,10 +62,24 @@ bool SourceConnections::connect(std::uint32_t stream) {
 
 // Stream by stream, so that all but this one wait for nothing: one signal will do.
 FileDescriptor SourceConnections::open(Duration limit, Io& outcome, std::string& reason) {
-  FileDescriptor socket = connect_to(route_.local_address, route_.peer_address, route_.port,
-                                     signals_.of(0), limit, outcome, reason);
-  if (outcome == Io::kDone) outcome = introduce(socket, route_, signals_.of(0), limit, reason);
-  return socket;
+  const Caller caller(route_.secret, Service::kData,
+                      route_.peer_address + ":" + std::to_string(route_.port));
+  Channel channel(FileDescriptor(), signals_.of(0));
+  std::string reply(kReplyBytes, '\0');
+  iovec heard{reply.data(), reply.size()};
+  outcome = channel.connect(route_.local_address, route_.peer_address, route_.port, limit);
+  if (outcome == Io::kDone)
+    outcome = channel.send(std::as_bytes(std::span(caller.opening())), limit);
+  if (outcome == Io::kDone) outcome = channel.receive(&heard, 1, limit);
+  const auto proof = caller.answer(reply);
+  if (outcome == Io::kDone && !proof) {
+    outcome = Io::kClosed;
+    reason = "the program at that address does not know the secret of this cluster";
+    return {};
+  }
+  if (outcome == Io::kDone) outcome = channel.send(std::as_bytes(std::span(*proof)), limit);
+  reason = channel.reason();
+  return channel.release();
 }
 
 std::unique_ptr<DataFaults> SourceConnections::faults() const {
@@ -150,7 +132,7 @@ bool SourceConnections::wait(Time until, const std::string& doing) {
 }
 
 bool SourceConnections::send_missing(const std::vector<std::uint64_t>& missing) {
-  return check(send_frame(streams_[0]->channel, missing_frame(missing), kStreamSilenceLimit),
+  return check(streams_[0]->channel.send(missing_frame(missing), kStreamSilenceLimit),
                "naming the pages that will follow");
 }
 

@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "node/hypervisor/following_frames.h"
 #include "node/hypervisor/presence_map.h"
 
 namespace failsim::node {
@@ -37,7 +36,7 @@ void TargetStreams::add(FileDescriptor socket, std::unique_ptr<DataFaults> fault
 bool TargetStreams::receive(Failure& failure) {
   StreamGroup group(signals_);
   const auto work = [&](std::uint32_t stream) {
-    const Io welcomed = welcome(stream);
+    const Io welcomed = streams_[stream]->channel.send(welcome_frame(), kSetupSilenceLimit);
     return welcomed == Io::kDone ? receive_stream(stream) : welcomed;
   };
   const StreamGroup::Outcome outcome = group.perform(work, [] {});
@@ -53,12 +52,6 @@ bool TargetStreams::receive(Failure& failure) {
 }
 
 // ---- on the thread of the stream ----------------------------------------------------------------
-
-Io TargetStreams::welcome(std::uint32_t stream) {
-  std::vector<std::byte> frame = welcome_frame();
-  iovec piece{frame.data(), frame.size()};
-  return streams_[stream]->channel.send(&piece, 1, kSetupSilenceLimit);
-}
 
 // Anything but kDone: the receiver knows what was wrong, or it was the connection.
 Io TargetStreams::receive_stream(std::uint32_t stream) {
@@ -180,10 +173,8 @@ Failure TargetStreams::of_connection(Io outcome, const std::string& reason) cons
 Failure TargetStreams::refuse(const StreamFault& fault) {
   const std::string message = "the stream of VM '" + order_.vm + "' from " + nodes_.source +
                               " to " + nodes_.target + " " + fault.what;
-  std::vector<std::byte> frame = message_frame(FrameType::kRefusal, message);
-  iovec piece{frame.data(), frame.size()};
   // It fits into the socket; a source that cannot be told sees the connection end.
-  streams_[0]->channel.send(&piece, 1, 0);
+  streams_[0]->channel.send(message_frame(FrameType::kRefusal, message), 0);
   return {fault.is_corrupted ? VMTaskResult::kUnexpectedError : VMTaskResult::kIllegalValueError,
           message};
 }

@@ -67,7 +67,6 @@ class TargetStreams {
   };
 
   // ---- on the thread of the stream ----
-  Io welcome(std::uint32_t stream);
   Io receive_stream(std::uint32_t stream);
   // What comes beside pages; on stream 0, and the end of the others.
   bool take(Stream& from, std::uint32_t stream, const FrameHeader& header, bool& is_last);
