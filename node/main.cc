@@ -30,7 +30,6 @@
 #include "node/faults/switchboard.h"
 #include "node/guard/certificate.h"
 #include "node/guard/secret.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/loop/recorder.h"
 #include "node/runtime/forced_start.h"
 #include "node/runtime/node_files.h"

@@ -12,7 +12,6 @@
 #include "node/api/json_words.h"
 #include "node/base/boottime.h"
 #include "node/faults/fault_desk.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "node/faults/faulty_volume.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

@@ -19,7 +19,6 @@
 #include <unistd.h>
 
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/splice_pipe.h"
 
 namespace failsim::node {

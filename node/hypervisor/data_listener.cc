@@ -16,7 +16,6 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

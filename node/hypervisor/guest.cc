@@ -7,7 +7,7 @@
 #include "cluster/state/vm_row.h"
 #include "cluster/vm/saved_state.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
+#include "node/hypervisor/guest_scheduler.h"
 #include "node/hypervisor/volume_answer.h"
 
 namespace failsim::node {
@@ -18,7 +18,7 @@ constexpr Duration kRetryInterval = 100 * kMillisecond;
 
 }  // namespace
 
-Guest::Guest(GuestHost& host, GuestOrder order, std::shared_ptr<GuestView> view)
+Guest::Guest(GuestScheduler& host, GuestOrder order, std::shared_ptr<GuestView> view)
     : host_(host),
       order_(std::move(order)),
       view_(std::move(view)),

@@ -28,12 +28,16 @@
 #include "cluster/vm/guest_model.h"
 #include "cluster/vm/pause_meter.h"
 #include "cluster/vm/task_result.h"
+#include "node/hypervisor/fault_seam.h"
 #include "node/hypervisor/guest_feed.pb.h"
-#include "node/hypervisor/guest_host.h"
+#include "node/hypervisor/guest_view.h"
+#include "node/hypervisor/image.h"
 #include "node/hypervisor/missing_pages.h"
 #include "node/hypervisor/page_checker.h"
 
 namespace failsim::node {
+
+class GuestScheduler;
 
 // What a transfer takes from its guest: percent of its time, below 100. Any thread may set it; it
 // takes effect with the next quantum.
@@ -41,7 +45,7 @@ using Throttle = std::atomic<std::uint32_t>;
 
 class Guest : public std::enable_shared_from_this<Guest> {
  public:
-  Guest(GuestHost& host, GuestOrder order, std::shared_ptr<GuestView> view);
+  Guest(GuestScheduler& host, GuestOrder order, std::shared_ptr<GuestView> view);
   ~Guest();
 
   // To be called once, when shared ownership exists.
@@ -155,7 +159,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   // Performs `action` again soon, because the volume could not do it now.
   void retry(void (Guest::*action)());
 
-  GuestHost& host_;
+  GuestScheduler& host_;
   GuestOrder order_;
   std::shared_ptr<GuestView> view_;
 

@@ -8,8 +8,8 @@
 #include "cluster/vm/saved_state.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/guest.h"
+#include "node/hypervisor/guest_scheduler.h"
 #include "node/hypervisor/host_memory.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_stamp.h"
 #include "node/hypervisor/volume_answer.h"
 

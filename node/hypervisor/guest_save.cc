@@ -3,7 +3,7 @@
 
 #include "cluster/base/error.h"
 #include "node/hypervisor/guest.h"
-#include "node/hypervisor/hypervisor.h"
+#include "node/hypervisor/guest_scheduler.h"
 #include "node/hypervisor/page_stamp.h"
 #include "node/hypervisor/volume_answer.h"
 

@@ -6,9 +6,6 @@
 #include <utility>
 
 #include "node/base/boottime.h"
-#include "node/hypervisor/activity_listener.h"
-#include "node/hypervisor/hypervisor.h"
-#include "node/hypervisor/threads.h"
 #include "storage/volume.h"
 
 namespace failsim::node {
@@ -26,7 +23,7 @@ constexpr Duration kShortestFreeze = 250 * kMillisecond;
 }  // namespace
 
 GuestScheduler::GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers,
-                               VolumePort& volume, Hypervisor::Report report, TakeImage take_image,
+                               VolumePort& volume, Report report, TakeImage take_image,
                                HypervisorFaults* faults, ObservationLog* observations)
     : self_(self),
       node_(node_name(self)),

@@ -16,26 +16,32 @@
 #include <string>
 #include <thread>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "cluster/vm/storage_watch.h"
+#include "node/hypervisor/activity_listener.h"
 #include "node/hypervisor/channel.h"
 #include "node/hypervisor/guest.h"
-#include "node/hypervisor/guest_host.h"
-#include "node/hypervisor/hypervisor.h"
+#include "node/hypervisor/memory_budget.h"
+#include "node/hypervisor/threads.h"
+#include "storage/observations.h"
 
 namespace failsim::node {
 
-class GuestScheduler : public GuestHost {
+class GuestScheduler {
  public:
+  using Reported =
+      std::variant<GuestReport, TransferReport, GuestPause, StorageProbed, StorageSilence>;
+  using Report = std::function<void(Reported)>;
   using TakeImage = std::function<std::optional<Image>(const std::string& vm, TaskId job,
                                                        std::uint64_t attempt, std::string& why)>;
 
   // Everything referred to must outlive the scheduler.
   GuestScheduler(NodeId self, MemoryBudget& budget, Workers& workers, VolumePort& volume,
-                 Hypervisor::Report report, TakeImage take_image, HypervisorFaults* faults,
+                 Report report, TakeImage take_image, HypervisorFaults* faults,
                  ObservationLog* observations);
-  ~GuestScheduler() override;
+  ~GuestScheduler();
 
   // ---- from any thread ----
   void order(const GuestOrder& order);
@@ -56,26 +62,35 @@ class GuestScheduler : public GuestHost {
   void with_guest(const std::string& vm, std::uint64_t boot_id,
                   std::function<void(Guest* guest)> task);
 
-  // ---- GuestHost ----
-  NodeId self() const override { return self_; }
-  const std::string& node() const override { return node_; }
-  MemoryBudget& budget() override { return budget_; }
-  Workers& workers() override { return workers_; }
-  VolumePort& volume() override { return volume_; }
-  HypervisorFaults* faults() override { return faults_; }
-  ObservationLog* observations() override { return observations_; }
-  void report(const GuestReport& report) override { report_(report); }
-  void report(const TransferReport& report) override { report_(report); }
-  void report(const GuestPause& pause) override { report_(pause); }
-  const PauseRules& pause_rules() const override { return pause_rules_; }
-  Time thawed_at() const override { return thawed_at_; }
-  void post(std::function<void()> task) override;
-  void wake_at(Guest& guest, Time at) override;
-  bool may_execute(bool is_unleased) const override;
-  Duration count_interval() const override;
-  Duration watch_interval() const override;
+  // Performs the task on the guest thread, unless the scheduler has stopped.
+  void post(std::function<void()> task);
+  // Looks at the clock and the lease at this very moment.
+  bool may_execute(bool is_unleased) const;
+
+  // ---- for the guests ----
+  NodeId self() const { return self_; }
+  const std::string& node() const { return node_; }
+  MemoryBudget& budget() { return budget_; }
+  Workers& workers() { return workers_; }
+  VolumePort& volume() { return volume_; }
+  HypervisorFaults* faults() { return faults_; }            // usually null
+  ObservationLog* observations() { return observations_; }  // usually null
+  void report(Reported report) { report_(std::move(report)); }
+
+  // ---- for the guests, on the guest thread only ----
+  // Guest::run is to be called at this time (kNever: not at all).
+  void wake_at(Guest& guest, Time at);
+  const PauseRules& pause_rules() const { return pause_rules_; }
+  // Returns when the guest thread last continued after it had been frozen, or 0.
+  Time thawed_at() const { return thawed_at_; }
+  // Guest time between two counts: kGuestCountInterval, longer when very many guests share a node.
+  Duration count_interval() const;
+  // Between two looks at how a guest dirties its memory: kWatchInterval, longer when many guests
+  // share a node, so that looking never takes more than a hundredth of this thread.
+  Duration watch_interval() const;
+  // The image becomes the caller's; without one `why` says so in a sentence.
   std::optional<Image> take_image(const std::string& vm, TaskId job, std::uint64_t attempt,
-                                  std::string& why) override;
+                                  std::string& why);
 
  private:
   void run();
@@ -97,7 +112,7 @@ class GuestScheduler : public GuestHost {
   MemoryBudget& budget_;
   Workers& workers_;
   VolumePort& volume_;
-  const Hypervisor::Report report_;
+  const Report report_;
   const TakeImage take_image_;
   HypervisorFaults* const faults_;
   ObservationLog* const observations_;

@@ -6,7 +6,7 @@
 #include "cluster/migration/precopy_policy.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/guest.h"
-#include "node/hypervisor/hypervisor.h"
+#include "node/hypervisor/guest_scheduler.h"
 
 namespace failsim::node {
 namespace {

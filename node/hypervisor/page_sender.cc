@@ -5,7 +5,6 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/transfer.h"
 
 namespace failsim::node {

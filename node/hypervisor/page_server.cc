@@ -6,7 +6,6 @@
 #include "node/base/boottime.h"
 #include "node/hypervisor/checksum.h"
 #include "node/hypervisor/following_frames.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/presence_map.h"
 #include "node/hypervisor/transfer.h"
 

@@ -7,7 +7,6 @@
 
 #include "cluster/migration/dirty_memory.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "cluster/migration/progress.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

@@ -2,7 +2,6 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/host_memory.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

@@ -8,7 +8,6 @@
 #include "cluster/migration/transfer_model.h"
 #include "cluster/transfer_bandwidth.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/modelled_pages.h"
 #include "node/hypervisor/page_server.h"
 #include "node/hypervisor/source_pages.h"

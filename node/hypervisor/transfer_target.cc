@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/page_checker.h"
 
 namespace failsim::node {

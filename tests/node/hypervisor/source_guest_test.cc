@@ -42,7 +42,7 @@ class AskedGuest : public testing::Test {
                            budget,
                            workers,
                            *port,
-                           [this](const Hypervisor::Reported& report) {
+                           [this](const GuestScheduler::Reported& report) {
                              if (const auto* of_guest = std::get_if<GuestReport>(&report))
                                note(*of_guest);
                            },
