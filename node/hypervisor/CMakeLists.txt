@@ -13,7 +13,7 @@ add_library(hypervisor STATIC
   guest_scheduler.cc
   guest_transfer.cc
   host_memory.cc
-  hypervisor_impl.cc
+  hypervisor.cc
   memory_budget.cc
   modelled_pages.cc
   page_checker.cc

@@ -21,27 +21,21 @@
 // only post it.
 #pragma once
 
-#include <cstdint>
-#include <functional>
+#include <atomic>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <string>
-#include <variant>
 
-#include "cluster/base/error.h"
-#include "cluster/base/ids.h"
-#include "cluster/base/time.h"
-#include "cluster/effects.h"
-#include "cluster/proto/message.pb.h"
-#include "node/guard/secret.h"
-
-namespace failsim {
-class ObservationLog;  // storage/observations.h
-}
+#include "node/hypervisor/data_listener.h"
+#include "node/hypervisor/guest_scheduler.h"
+#include "node/hypervisor/memory_budget.h"
+#include "node/hypervisor/threads.h"
+#include "node/hypervisor/transfer_source.h"
+#include "node/hypervisor/transfer_target.h"
+#include "node/hypervisor/volume_port.h"
 
 namespace failsim::node {
-
-class ActivityListener;  // activity_listener.h
-class HypervisorFaults;  // fault_seam.h
 
 struct HypervisorConfig {
   NodeId self = kNoNode;
@@ -59,42 +53,91 @@ struct HypervisorConfig {
   std::string breakpoint_directory;        // see breakpoints.h
 };
 
+// What a test or a benchmark puts in the place of the world.
+struct HypervisorSeams {
+  std::shared_ptr<VolumePort> volume;  // If it is null, the volume process is used.
+  // Called with the memory of each image that has arrived here, before it is held.
+  std::function<void(GuestMemory&)> image_fault;
+};
+
 class Hypervisor {
  public:
-  using Reported =
-      std::variant<GuestReport, TransferReport, GuestPause, StorageProbed, StorageSilence>;
-  using Report = std::function<void(Reported)>;
+  using Reported = GuestScheduler::Reported;
+  using Report = GuestScheduler::Report;
 
   // Opens the data port; an error says which address and port were refused and why.
-  static Result<std::unique_ptr<Hypervisor>> open(const HypervisorConfig& config, Report report);
-  virtual ~Hypervisor() = default;
+  static Result<std::unique_ptr<Hypervisor>> open(const HypervisorConfig& config, Report report,
+                                                  HypervisorSeams seams = {});
+  ~Hypervisor();
 
-  virtual void order(const GuestOrder& order) = 0;
-  virtual void order(const TransferOrder& order) = 0;
+  void order(const GuestOrder& order);
+  void order(const TransferOrder& order);
   // Returns at once. StorageProbed is reported when the Cluster Shared Volume has answered.
-  virtual void probe_storage() = 0;
+  void probe_storage();
   // Guests execute only while CLOCK_BOOTTIME is before `until`; each compares it itself at the
   // start of every quantum. Unleased guests are exempt.
-  virtual void set_lease(Time until) = 0;
+  void set_lease(Time until);
   // Until the first call, no wait is an outage, and storage is not watched.
-  virtual void set_pause_rules(const PauseRules& rules) = 0;
+  void set_pause_rules(const PauseRules& rules) { scheduler_->set_pause_rules(rules); }
   // What is true this moment; `token` is left 0.
-  virtual pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const = 0;
+  pb::PeerMessage::LiveReply live(const std::string& vm, NodeId target = kNoNode) const;
   // The listener hears of every guest of this name for as long as it exists.
-  virtual void watch(const std::string& vm, std::weak_ptr<ActivityListener> listener) = 0;
+  void watch(const std::string& vm, std::weak_ptr<ActivityListener> listener) {
+    scheduler_->watch(vm, std::move(listener));
+  }
   // Counts the guests that are built: those that run, and those that are paused.
-  virtual std::size_t guest_count() const = 0;
+  std::size_t guest_count() const { return scheduler_->guest_count(); }
   // Stops every guest and transfer; returns when none can execute any more.
-  virtual void stop_guests() = 0;
+  void stop_guests();
   // The Cluster service stops. Returns when the lease is void, and all transfers and all guests
   // that need the lease have ended. Orders and leases are then ignored until start_service().
-  virtual void stop_service() = 0;
+  void stop_service();
   // The Cluster service starts again. Each remaining guest is reported, for the new Member.
-  virtual void start_service() = 0;
+  void start_service();
   // Sets the memory that guests may use. An added node learns its size only from the Raft log.
-  virtual void set_memory(std::uint64_t bytes) = 0;
+  void set_memory(std::uint64_t bytes) { budget_.set_total(bytes); }
   // So much of the memory is taken by somebody else; what guests have already they keep.
-  virtual void set_memory_pressure(std::uint64_t bytes) = 0;
+  void set_memory_pressure(std::uint64_t bytes) { budget_.set_pressure(bytes); }
+
+  // Not in use by guests or reservations; of that, what still holds pages of VMs that have left.
+  std::uint64_t free_memory() const { return budget_.free(); }
+
+ private:
+  // The transfer of a VM; one of the two.
+  struct Transfer {
+    std::shared_ptr<TransferSource> source;
+    std::shared_ptr<TransferTarget> target;
+    const TransferOrder& order() const { return source ? source->order() : target->order(); }
+    void drop();
+  };
+
+  Hypervisor(const HypervisorConfig& config, HypervisorSeams seams, Report report);
+
+  void begin_or_advance(const TransferOrder& order);
+  void start_source(const TransferOrder& order);
+  void start_target(const TransferOrder& order);
+  void drop(const TransferOrder& order);
+  void learn_link(const TransferSource& source);
+  bool accept(const pb::TransferHello& hello, FileDescriptor& socket);
+  std::optional<Image> take_image(const std::string& vm, TaskId job, std::uint64_t attempt,
+                                  std::string& why);
+  void note_transfer(const TransferOrder& order, bool held) const;
+
+  const HypervisorConfig config_;
+  const HypervisorSeams seams_;
+  const Report report_;
+  MemoryBudget budget_;
+  Workers workers_;
+  std::atomic<bool> stopped_ = false;
+  std::atomic<bool> has_service_ = true;
+
+  mutable std::mutex mutex_;
+  std::map<std::string, Transfer> transfers_;
+  std::map<NodeId, std::uint64_t> link_rates_;  // as the last transfer that was not limited saw it
+
+  std::unique_ptr<GuestScheduler> scheduler_;
+  ThreadGroup threads_;
+  std::unique_ptr<DataListener> listener_;
 };
 
 }  // namespace failsim::node

@@ -15,6 +15,7 @@
 #include "node/base/abstract_socket.h"
 #include "node/base/timer.h"
 #include "node/hypervisor/activity_listener.h"
+#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

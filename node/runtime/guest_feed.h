@@ -18,10 +18,11 @@
 #include "cluster/base/error.h"
 #include "cluster/state/cluster_state.h"
 #include "node/faults/switchboard.h"
-#include "node/hypervisor/hypervisor.h"
 #include "storage/posix_file.h"
 
 namespace failsim::node {
+
+class Hypervisor;  // node/hypervisor/hypervisor.h
 
 // Returns a connection to the feed of the node with this address and process, which has been asked
 // about the VM. Returns nothing if that process does not listen.

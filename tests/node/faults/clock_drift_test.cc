@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {

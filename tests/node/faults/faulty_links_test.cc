@@ -11,7 +11,6 @@
 
 #include "cluster/wire/frame.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "tests/node/transport/loopback_nodes.h"
 
 namespace failsim::node {

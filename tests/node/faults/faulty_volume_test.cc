@@ -9,7 +9,6 @@
 
 #include "cluster/base/error.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "tests/node/hypervisor/world.h"
 
 namespace failsim::node {

@@ -14,7 +14,6 @@
 #include <sys/socket.h>
 
 #include "node/hypervisor/following_frames.h"
-#include "node/hypervisor/hypervisor.h"
 #include "node/hypervisor/memory_budget.h"
 
 namespace failsim::node {

@@ -111,8 +111,8 @@ TestNode::TestNode(VolumeInMemory& volume, NodeId id, std::uint64_t memory_bytes
   HypervisorSeams seams;
   seams.volume = volume.port();
   seams.image_fault = std::move(image_fault);
-  auto opened = HypervisorImpl::open(config, std::move(seams),
-                                     [this](Reported report) { note(std::move(report)); });
+  auto opened = Hypervisor::open(
+      config, [this](Reported report) { note(std::move(report)); }, std::move(seams));
   if (!opened.ok()) ADD_FAILURE() << opened.error().message;
   hypervisor_ = opened.take();
 }

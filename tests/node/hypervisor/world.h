@@ -19,7 +19,7 @@
 #include "cluster/base/units.h"
 #include "node/base/boottime.h"
 #include "node/hypervisor/fault_seam.h"
-#include "node/hypervisor/hypervisor_impl.h"
+#include "node/hypervisor/hypervisor.h"
 #include "storage/volume.h"
 #include "storage/volume_memory.h"
 
@@ -69,7 +69,7 @@ class TestNode {
   void order(const GuestOrder& order) { hypervisor_->order(order); }
   void order(const TransferOrder& order);
   void lease(Duration length) { hypervisor_->set_lease(boottime_now() + length); }
-  HypervisorImpl& hypervisor() { return *hypervisor_; }
+  Hypervisor& hypervisor() { return *hypervisor_; }
   static std::string address(NodeId id);
   static constexpr std::uint16_t kPort = 6600;
 
@@ -95,7 +95,7 @@ class TestNode {
   std::condition_variable changed_;
   std::vector<Reported> reports_;
   std::map<TaskId, std::uint64_t> ordered_attempts_;
-  std::unique_ptr<HypervisorImpl> hypervisor_;
+  std::unique_ptr<Hypervisor> hypervisor_;
 };
 
 // A VM of 64 MiB that dirties its memory, and the orders for it.

@@ -5,8 +5,6 @@
 
 #include <gtest/gtest.h>
 
-#include "node/hypervisor/hypervisor.h"
-
 namespace failsim::node {
 namespace {
 

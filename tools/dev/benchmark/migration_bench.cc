@@ -7,15 +7,15 @@
 #include <vector>
 
 #include "cluster/base/units.h"
-#include "node/hypervisor/hypervisor_impl.h"
+#include "node/hypervisor/hypervisor.h"
 #include "tools/dev/benchmark/mover.h"
 #include "tools/dev/benchmark/process_pair.h"
 
 namespace failsim::bench {
 namespace {
 
+using node::Hypervisor;
 using node::HypervisorConfig;
-using node::HypervisorImpl;
 using node::HypervisorSeams;
 
 constexpr NodeId kSource = 1;
@@ -91,14 +91,14 @@ struct Side {
     config.memory_bytes = options.bytes;
     HypervisorSeams seams;
     seams.volume = std::make_shared<WillingVolume>();
-    opened = HypervisorImpl::open(config, std::move(seams),
-                                  [this](const auto& report) { reports.note(report); });
+    opened = Hypervisor::open(
+        config, [this](const auto& report) { reports.note(report); }, std::move(seams));
     if (opened.ok()) hypervisor = opened.take();
   }
 
   Reports reports;
-  Result<std::unique_ptr<HypervisorImpl>> opened = Error{};
-  std::unique_ptr<HypervisorImpl> hypervisor;
+  Result<std::unique_ptr<Hypervisor>> opened = Error{};
+  std::unique_ptr<Hypervisor> hypervisor;
 };
 
 pb::VmConfig config_of(const BulkOptions& options) {

@@ -10,7 +10,6 @@
 
 #include "cluster/migration/precopy.h"
 #include "node/base/boottime.h"
-#include "node/hypervisor/hypervisor.h"
 #include "tests/node/hypervisor/world.h"
 #include "tests/tools/backend/simulation/story.h"
 

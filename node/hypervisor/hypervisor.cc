@@ -1,4 +1,4 @@
-#include "node/hypervisor/hypervisor_impl.h"
+#include "node/hypervisor/hypervisor.h"
 
 #include <utility>
 
@@ -17,23 +17,16 @@ bool is_same(const TransferOrder& a, const TransferOrder& b) {
 
 }  // namespace
 
-Result<std::unique_ptr<Hypervisor>> Hypervisor::open(const HypervisorConfig& config,
-                                                     Report report) {
-  HypervisorSeams seams;
-  seams.volume = connect_volume(config.volume_address, config.volume_port, config.secret,
-                                {config.self, config.incarnation});
-  if (config.faults != nullptr) seams.volume = config.faults->around(std::move(seams.volume));
-  Result<std::unique_ptr<HypervisorImpl>> opened =
-      HypervisorImpl::open(config, std::move(seams), std::move(report));
-  if (!opened.ok()) return opened.error();
-  return std::unique_ptr<Hypervisor>(opened.take());
-}
-
-Result<std::unique_ptr<HypervisorImpl>> HypervisorImpl::open(const HypervisorConfig& config,
-                                                             HypervisorSeams seams, Report report) {
-  std::unique_ptr<HypervisorImpl> hypervisor(
-      new HypervisorImpl(config, std::move(seams), std::move(report)));
-  HypervisorImpl* self = hypervisor.get();
+Result<std::unique_ptr<Hypervisor>> Hypervisor::open(const HypervisorConfig& config, Report report,
+                                                     HypervisorSeams seams) {
+  if (seams.volume == nullptr) {
+    seams.volume = connect_volume(config.volume_address, config.volume_port, config.secret,
+                                  {config.self, config.incarnation});
+    if (config.faults != nullptr) seams.volume = config.faults->around(std::move(seams.volume));
+  }
+  std::unique_ptr<Hypervisor> hypervisor(
+      new Hypervisor(config, std::move(seams), std::move(report)));
+  Hypervisor* self = hypervisor.get();
   Result<std::unique_ptr<DataListener>> listener =
       DataListener::open(config.address, config.data_port, config.secret,
                          [self](const pb::TransferHello& hello, FileDescriptor& socket) {
@@ -44,7 +37,7 @@ Result<std::unique_ptr<HypervisorImpl>> HypervisorImpl::open(const HypervisorCon
   return hypervisor;
 }
 
-HypervisorImpl::HypervisorImpl(const HypervisorConfig& config, HypervisorSeams seams, Report report)
+Hypervisor::Hypervisor(const HypervisorConfig& config, HypervisorSeams seams, Report report)
     : config_(config),
       seams_(std::move(seams)),
       report_(std::move(report)),
@@ -58,28 +51,28 @@ HypervisorImpl::HypervisorImpl(const HypervisorConfig& config, HypervisorSeams s
       config.faults, config.observations);
 }
 
-HypervisorImpl::~HypervisorImpl() {
+Hypervisor::~Hypervisor() {
   stop_guests();
   scheduler_.reset();
 }
 
 // ---- orders -------------------------------------------------------------------------------------
 
-void HypervisorImpl::order(const GuestOrder& order) {
+void Hypervisor::order(const GuestOrder& order) {
   if (has_service_.load()) scheduler_->order(order);
 }
 
-void HypervisorImpl::probe_storage() {
+void Hypervisor::probe_storage() {
   seams_.volume->submit(probe_request(), [this](const pb::VolumeReply& reply) {
     report_(StorageProbed{has_probe_succeeded(reply)});
   });
 }
 
-void HypervisorImpl::set_lease(Time until) {
+void Hypervisor::set_lease(Time until) {
   if (has_service_.load()) scheduler_->set_lease(until);
 }
 
-void HypervisorImpl::order(const TransferOrder& order) {
+void Hypervisor::order(const TransferOrder& order) {
   const std::lock_guard lock(mutex_);
   if (stopped_.load() || !has_service_.load()) return;
   if (order.stage == TransferStage::kDrop) {
@@ -89,7 +82,7 @@ void HypervisorImpl::order(const TransferOrder& order) {
   }
 }
 
-void HypervisorImpl::begin_or_advance(const TransferOrder& order) {
+void Hypervisor::begin_or_advance(const TransferOrder& order) {
   const auto found = transfers_.find(order.vm);
   if (found != transfers_.end() && !is_same(found->second.order(), order)) {
     const TransferOrder former = found->second.order();  // a copy: the drop ends its transfer
@@ -115,7 +108,7 @@ void HypervisorImpl::begin_or_advance(const TransferOrder& order) {
   }
 }
 
-void HypervisorImpl::start_source(const TransferOrder& order) {
+void Hypervisor::start_source(const TransferOrder& order) {
   SourceRoute route;
   route.cluster_id = config_.cluster_id;
   route.secret = config_.secret;
@@ -129,14 +122,14 @@ void HypervisorImpl::start_source(const TransferOrder& order) {
   route.breakpoints = {config_.breakpoint_directory, config_.self};
   const auto link = link_rates_.find(order.peer);
   if (link != link_rates_.end()) route.link_bytes_per_second = link->second;
-  auto source = std::make_shared<TransferSource>(order, std::move(route), *scheduler_,
-                                                 transfer_reporter(), config_.observations);
+  auto source = std::make_shared<TransferSource>(order, std::move(route), *scheduler_, report_,
+                                                 config_.observations);
   transfers_[order.vm].source = source;
   note_transfer(order, true);
   threads_.spawn([source] { source->run(); });
 }
 
-void HypervisorImpl::start_target(const TransferOrder& order) {
+void Hypervisor::start_target(const TransferOrder& order) {
   TransferTarget::Site site;
   site.cluster_id = config_.cluster_id;
   site.node = node_name(config_.self);
@@ -145,8 +138,8 @@ void HypervisorImpl::start_target(const TransferOrder& order) {
   site.peer_id = order.peer;
   site.faults = config_.faults;
   site.breakpoints = {config_.breakpoint_directory, config_.self};
-  auto target = std::make_shared<TransferTarget>(order, std::move(site), budget_, workers_,
-                                                 transfer_reporter());
+  auto target =
+      std::make_shared<TransferTarget>(order, std::move(site), budget_, workers_, report_);
   transfers_[order.vm].target = target;
   note_transfer(order, true);
   threads_.spawn([target] { target->run(); });
@@ -154,7 +147,7 @@ void HypervisorImpl::start_target(const TransferOrder& order) {
 
 // The local side ends at once, whatever the peer does. At the source the hold of the guest can be
 // ended by the next order for it, because this is how a committed abort looks from here.
-void HypervisorImpl::drop(const TransferOrder& order) {
+void Hypervisor::drop(const TransferOrder& order) {
   const auto found = transfers_.find(order.vm);
   const bool known = found != transfers_.end() && found->second.order().job == order.job &&
                      found->second.order().attempt == order.attempt;
@@ -177,19 +170,19 @@ void HypervisorImpl::drop(const TransferOrder& order) {
   }
 }
 
-void HypervisorImpl::learn_link(const TransferSource& source) {
+void Hypervisor::learn_link(const TransferSource& source) {
   const TransferOrder& order = source.order();
   const std::uint64_t rate = source.shown().statistics().sent_bytes_per_second();
   const bool is_telling = rate > 0 && !source.is_limited() && !source.shown().rounds().empty();
   if (is_telling) link_rates_[order.peer] = rate;
 }
 
-void HypervisorImpl::Transfer::drop() {
+void Hypervisor::Transfer::drop() {
   if (source != nullptr) source->drop();
   if (target != nullptr) target->drop();
 }
 
-void HypervisorImpl::stop_guests() {
+void Hypervisor::stop_guests() {
   {
     const std::lock_guard lock(mutex_);
     stopped_.store(true);
@@ -203,7 +196,7 @@ void HypervisorImpl::stop_guests() {
   workers_.stop();
 }
 
-void HypervisorImpl::stop_service() {
+void Hypervisor::stop_service() {
   if (stopped_.load() || !has_service_.exchange(false)) return;
   scheduler_->end_leased_guests();
   {
@@ -221,22 +214,22 @@ void HypervisorImpl::stop_service() {
   config_.observations->note(std::move(observation));
 }
 
-void HypervisorImpl::start_service() {
+void Hypervisor::start_service() {
   has_service_.store(true);
   scheduler_->report_guests();
 }
 
 // ---- what others ask for ------------------------------------------------------------------------
 
-bool HypervisorImpl::accept(const pb::TransferHello& hello, FileDescriptor& socket) {
+bool Hypervisor::accept(const pb::TransferHello& hello, FileDescriptor& socket) {
   const std::lock_guard lock(mutex_);
   const auto found = transfers_.find(hello.vm());
   if (found == transfers_.end() || found->second.target == nullptr) return false;
   return found->second.target->accept(hello, socket);
 }
 
-std::optional<Image> HypervisorImpl::take_image(const std::string& vm, TaskId job,
-                                                std::uint64_t attempt, std::string& why) {
+std::optional<Image> Hypervisor::take_image(const std::string& vm, TaskId job,
+                                            std::uint64_t attempt, std::string& why) {
   const std::lock_guard lock(mutex_);
   const auto found = transfers_.find(vm);
   const bool here = found != transfers_.end() && found->second.target != nullptr &&
@@ -248,7 +241,7 @@ std::optional<Image> HypervisorImpl::take_image(const std::string& vm, TaskId jo
   return std::nullopt;
 }
 
-pb::PeerMessage::LiveReply HypervisorImpl::live(const std::string& vm, NodeId target) const {
+pb::PeerMessage::LiveReply Hypervisor::live(const std::string& vm, NodeId target) const {
   pb::PeerMessage::LiveReply reply;
   const std::shared_ptr<const GuestView> view = scheduler_->view(vm);
   if (view != nullptr && view->exists.load()) {
@@ -277,7 +270,7 @@ pb::PeerMessage::LiveReply HypervisorImpl::live(const std::string& vm, NodeId ta
   return reply;
 }
 
-void HypervisorImpl::note_transfer(const TransferOrder& order, bool held) const {
+void Hypervisor::note_transfer(const TransferOrder& order, bool held) const {
   if (config_.observations == nullptr) return;
   pb::Observation observation;
   auto& noted = *observation.mutable_transfer_held();
@@ -286,10 +279,6 @@ void HypervisorImpl::note_transfer(const TransferOrder& order, bool held) const 
   noted.set_is_source(order.role == TransferRole::kSource);
   noted.set_held(held);
   config_.observations->note(std::move(observation));
-}
-
-ReportTransfer HypervisorImpl::transfer_reporter() {
-  return [this](const TransferReport& report) { report_(report); };
 }
 
 }  // namespace failsim::node
