@@ -26,7 +26,7 @@ Io send_hello(Channel& channel, const pb::TransferHello& hello, Duration silence
 }  // namespace
 
 SourceConnections::SourceConnections(const TransferOrder& order, const SourceRoute& route,
-                                     SourceSignals& signals, SharedLink& link,
+                                     StreamSignals& signals, SharedLink& link,
                                      SourceReports& reports)
     : order_(order), route_(route), signals_(signals), link_(link), reports_(reports) {}
 

@@ -20,7 +20,7 @@
 #include "node/hypervisor/channel.h"
 #include "node/hypervisor/page_sender.h"
 #include "node/hypervisor/source_reports.h"
-#include "node/hypervisor/source_signals.h"
+#include "node/hypervisor/stream_group.h"
 #include "node/hypervisor/transfer.pb.h"
 
 namespace failsim::node {
@@ -43,7 +43,7 @@ struct SourceRoute {
 class SourceConnections {
  public:
   // All must outlive it.
-  SourceConnections(const TransferOrder& order, const SourceRoute& route, SourceSignals& signals,
+  SourceConnections(const TransferOrder& order, const SourceRoute& route, StreamSignals& signals,
                     SharedLink& link, SourceReports& reports);
 
   // ---- false: the transfer is over; the failure is reported, unless it was dropped ----
@@ -89,7 +89,7 @@ class SourceConnections {
 
   const TransferOrder& order_;
   const SourceRoute& route_;
-  SourceSignals& signals_;
+  StreamSignals& signals_;
   SharedLink& link_;
   SourceReports& reports_;
   bool is_connected_ = false;  // The target has accepted every stream.

@@ -5,7 +5,7 @@
 namespace failsim::node {
 
 SourceGuest::SourceGuest(TransferOrder order, std::string node, GuestScheduler& scheduler,
-                         std::shared_ptr<SourceSignals> signals)
+                         std::shared_ptr<StreamSignals> signals)
     : order_(std::move(order)),
       node_(std::move(node)),
       scheduler_(scheduler),

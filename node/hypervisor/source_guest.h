@@ -18,7 +18,7 @@
 #include "cluster/effects.h"
 #include "cluster/migration/dirty_habit.h"
 #include "node/hypervisor/guest_scheduler.h"
-#include "node/hypervisor/source_signals.h"
+#include "node/hypervisor/stream_group.h"
 
 namespace failsim::node {
 
@@ -33,7 +33,7 @@ class SourceGuest final : public FreezeObserver, public std::enable_shared_from_
 
   // `node` is the name of this one, for messages. The scheduler must outlive it.
   SourceGuest(TransferOrder order, std::string node, GuestScheduler& scheduler,
-              std::shared_ptr<SourceSignals> signals);
+              std::shared_ptr<StreamSignals> signals);
 
   // ---- of the thread of the transfer ----
   // Each asks once and waits for the answer. Nothing if the guest has none, which `why` says in a
@@ -67,7 +67,7 @@ class SourceGuest final : public FreezeObserver, public std::enable_shared_from_
   const TransferOrder order_;
   const std::string node_;
   GuestScheduler& scheduler_;
-  const std::shared_ptr<SourceSignals> signals_;
+  const std::shared_ptr<StreamSignals> signals_;
   const std::shared_ptr<Throttle> throttle_ = std::make_shared<Throttle>(0);
   std::atomic<Time> stopped_at_ = kNever;
 

@@ -7,7 +7,7 @@
 namespace failsim::node {
 
 SourcePages::SourcePages(std::shared_ptr<GuestMemory> memory, SourceConnections& connections,
-                         SourceSignals& signals, SharedLink& link, SourceReports& reports,
+                         StreamSignals& signals, SharedLink& link, SourceReports& reports,
                          Settings settings)
     : memory_(std::move(memory)),
       connections_(connections),

@@ -31,7 +31,7 @@ class SourcePages final : public SourceMemory {
 
   // All references must outlive it; the connections are open.
   SourcePages(std::shared_ptr<GuestMemory> memory, SourceConnections& connections,
-              SourceSignals& signals, SharedLink& link, SourceReports& reports, Settings settings);
+              StreamSignals& signals, SharedLink& link, SourceReports& reports, Settings settings);
 
   // The first round sends every page.
   void mark_all() { memory_->dirty().set_all(); }
@@ -48,7 +48,7 @@ class SourcePages final : public SourceMemory {
 
   const std::shared_ptr<GuestMemory> memory_;
   SourceConnections& connections_;
-  SourceSignals& signals_;
+  StreamSignals& signals_;
   SourceReports& reports_;
   const Settings settings_;
   std::vector<std::unique_ptr<RoundSender>> senders_;  // one a stream

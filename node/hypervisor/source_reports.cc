@@ -16,7 +16,7 @@ constexpr std::uint32_t kReportEveryPercent = 10;
 }  // namespace
 
 SourceReports::SourceReports(const TransferOrder& order, const SharedLink& link,
-                             const SourceSignals& signals, ReportTransfer report)
+                             const StreamSignals& signals, ReportTransfer report)
     : order_(order), link_(link), signals_(signals), report_(std::move(report)) {}
 
 // ---- from any thread ----------------------------------------------------------------------------

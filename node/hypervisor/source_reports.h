@@ -16,7 +16,7 @@
 #include "cluster/migration/precopy_policy.h"
 #include "cluster/migration/sending_time.h"
 #include "node/hypervisor/page_sender.h"
-#include "node/hypervisor/source_signals.h"
+#include "node/hypervisor/stream_group.h"
 #include "node/hypervisor/transfer.h"
 
 namespace failsim::node {
@@ -24,7 +24,7 @@ namespace failsim::node {
 class SourceReports {
  public:
   // All must outlive it.
-  SourceReports(const TransferOrder& order, const SharedLink& link, const SourceSignals& signals,
+  SourceReports(const TransferOrder& order, const SharedLink& link, const StreamSignals& signals,
                 ReportTransfer report);
 
   // ---- from any thread ----
@@ -60,7 +60,7 @@ class SourceReports {
 
   const TransferOrder& order_;
   const SharedLink& link_;
-  const SourceSignals& signals_;
+  const StreamSignals& signals_;
   const ReportTransfer report_;
 
   std::atomic<std::uint32_t> percent_ = 0;

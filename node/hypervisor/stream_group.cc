@@ -25,6 +25,11 @@ void StreamSignals::abort_all() {
   for (const auto& signal : signals_) signal->abort();
 }
 
+void StreamSignals::drop() {
+  dropped_ = true;
+  abort_all();
+}
+
 StreamGroup::StreamGroup(StreamSignals& signals) : signals_(signals) {
   for (std::uint32_t stream = 1; stream < signals_.streams(); ++stream) {
     threads_.emplace_back([this, stream] { serve(stream); });

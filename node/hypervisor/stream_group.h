@@ -1,6 +1,7 @@
 // The streams of one transfer: a thread for each, which end together.
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
@@ -24,9 +25,13 @@ class StreamSignals {
   std::uint32_t streams() const { return static_cast<std::uint32_t>(signals_.size()); }
   // Every call on a channel of the transfer ends at once. From any thread.
   void abort_all();
+  // Aborts all signals, and nothing is reported any more. From any thread.
+  void drop();
+  const std::atomic<bool>& dropped() const { return dropped_; }
 
  private:
   std::vector<std::unique_ptr<Signal>> signals_;
+  std::atomic<bool> dropped_ = false;
 };
 
 class StreamGroup {

@@ -32,7 +32,7 @@ TransferSource::TransferSource(TransferOrder order, SourceRoute route, GuestSche
     : order_(std::move(order)),
       route_(std::move(route)),
       observations_(observations),
-      signals_(std::make_shared<SourceSignals>(streams_of(order_))),
+      signals_(std::make_shared<StreamSignals>(streams_of(order_))),
       signal_(signals_->of(0)),
       link_(bandwidth_of_transfer(order_)),
       reports_(order_, link_, *signals_, std::move(report)),

@@ -27,7 +27,6 @@
 #include "node/hypervisor/source_guest.h"
 #include "node/hypervisor/source_memory.h"
 #include "node/hypervisor/source_reports.h"
-#include "node/hypervisor/source_signals.h"
 
 namespace failsim::node {
 
@@ -91,7 +90,8 @@ class TransferSource {
   const TransferOrder order_;
   const SourceRoute route_;
   ObservationLog* const observations_;
-  const std::shared_ptr<SourceSignals> signals_;
+  // The guest thread shares them, because it may still answer a transfer that is gone.
+  const std::shared_ptr<StreamSignals> signals_;
   Signal& signal_;  // of its thread, and of stream 0
   SharedLink link_;
   SourceReports reports_;

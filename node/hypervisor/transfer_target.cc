@@ -40,8 +40,7 @@ TransferTarget::~TransferTarget() {
 // ---- from any thread ----------------------------------------------------------------------------
 
 void TransferTarget::drop() {
-  dropped_.store(true, std::memory_order_release);
-  signals_.abort_all();
+  signals_.drop();
   const std::lock_guard lock(mutex_);
   if (image_) memory_.give_back(std::move(image_->memory));
   image_.reset();
@@ -94,7 +93,7 @@ void TransferTarget::run() {
 }
 
 bool TransferTarget::prepare() {
-  Breakpoints(site_.breakpoints, order_, dropped_).pass({MigrationState::kSetup, 0});
+  Breakpoints(site_.breakpoints, order_, signals_.dropped()).pass({MigrationState::kSetup, 0});
   if (!signals_.valid()) {
     return fail({VMTaskResult::kUnexpectedError, no_descriptors_message(order_, site_.node)});
   }
@@ -104,7 +103,7 @@ bool TransferTarget::prepare() {
     if (site_.faults->refuses_memory()) return fail(memory_.refusal());
   }
   Failure failure;
-  if (!memory_.find(signal_, dropped_, failure)) return fail(failure);
+  if (!memory_.find(signal_, signals_.dropped(), failure)) return fail(failure);
   streams_.emplace(order_, TargetStreams::Nodes{.source = site_.peer, .target = site_.node},
                    signals_, memory_.get());
   {

@@ -16,7 +16,6 @@
 //   page_follower.h   what follows in post-copy
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -83,7 +82,7 @@ class TransferTarget {
   std::shared_ptr<PageFollower> follow_image(Image& image,
                                              const std::vector<std::uint64_t>& missing);
   std::unique_ptr<DataFaults> connection_faults() const;  // of a new connection
-  bool dropped() const { return dropped_.load(std::memory_order_acquire); }
+  bool dropped() const { return signals_.dropped(); }
   bool fail(const Failure& failure);
   void report(const TransferReport& report);
 
@@ -93,7 +92,6 @@ class TransferTarget {
 
   StreamSignals signals_;
   Signal& signal_;  // of its thread, and of stream 0
-  std::atomic<bool> dropped_ = false;
   std::mutex mutex_;
   bool ready_ = false;       // connections may come
   std::vector<FileDescriptor> sockets_;  // accepted, not yet taken by the thread; one a stream

@@ -51,7 +51,7 @@ class AskedGuest : public testing::Test {
                            },
                            nullptr,
                            nullptr};
-  const std::shared_ptr<SourceSignals> signals = std::make_shared<SourceSignals>(1);
+  const std::shared_ptr<StreamSignals> signals = std::make_shared<StreamSignals>(1);
   const SourceGuest::Wait wait = [this] {
     signals->of(0).wait(kNever);
     return true;

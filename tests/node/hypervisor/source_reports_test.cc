@@ -24,7 +24,7 @@ class Reports : public testing::Test {
 
   const TransferOrder order = web();
   SharedLink link{0};
-  SourceSignals signals{1};
+  StreamSignals signals{1};
   std::vector<TransferReport> told;
   SourceReports reports{order, link, signals,
                         [this](const TransferReport& report) { told.push_back(report); }};

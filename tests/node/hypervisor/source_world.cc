@@ -39,7 +39,7 @@ void say(const FileDescriptor& socket, const std::vector<std::byte>& bytes) {
 SourceParts::SourceParts(std::uint32_t streams, const TestVm& vm)
     : order(order_of(vm, streams)),
       route(route_to_target()),
-      signals(std::make_shared<SourceSignals>(streams)),
+      signals(std::make_shared<StreamSignals>(streams)),
       reports(order, link, *signals,
               [this](const TransferReport& report) { told.push_back(report); }),
       connections(order, route, *signals, link, reports) {}

@@ -24,7 +24,7 @@ struct SourceParts {
 
   const TransferOrder order;
   SourceRoute route;
-  const std::shared_ptr<SourceSignals> signals;
+  const std::shared_ptr<StreamSignals> signals;
   SharedLink link{0};
   std::vector<TransferReport> told;  // on the thread of the test
   SourceReports reports;
