@@ -139,6 +139,7 @@ class Guest : public std::enable_shared_from_this<Guest> {
   void await_pages();
   void pages_came();
   void report_pages_here();
+  TransferReport transfer_report(pb::TransferStatus status) const;
   void report_resumed(Time now);
   void report_check(const PageCheck& check);
   void abandon_check();

@@ -85,13 +85,7 @@ void Guest::pages_came() {
 void Guest::report_pages_here() {
   missing_->tell(resumed_->statistics);
   missing_.reset();
-  TransferReport report;
-  report.vm = order_.vm;
-  report.job = resumed_->job;
-  report.attempt = resumed_->attempt;
-  report.status = pb::TRANSFER_HOLDS_PAGES;
-  report.statistics = resumed_->statistics;
-  host_.report(report);
+  host_.report(transfer_report(pb::TRANSFER_HOLDS_PAGES));
   if (!checker_) report_check(PageCheck{});  // there are no pages that could differ
 }
 
@@ -105,22 +99,26 @@ void Guest::lose_pages() {
 
 // ---- after a resume -----------------------------------------------------------------------------
 
-// The blackout as the guest sees it: from the instant the source's guest stopped to its first
-// quantum here. Both are readings of CLOCK_BOOTTIME of one host; between hosts the difference of
-// the clocks would have to be measured by a round trip and taken off.
-void Guest::report_resumed(Time now) {
+TransferReport Guest::transfer_report(pb::TransferStatus status) const {
   TransferReport report;
   report.vm = order_.vm;
   report.job = resumed_->job;
   report.attempt = resumed_->attempt;
-  report.status = pb::TRANSFER_RESUMED;
+  report.status = status;
+  report.statistics = resumed_->statistics;
+  return report;
+}
+
+// The blackout as the guest sees it: from the instant the source's guest stopped to its first
+// quantum here. Both are readings of CLOCK_BOOTTIME of one host; between hosts the difference of
+// the clocks would have to be measured by a round trip and taken off.
+void Guest::report_resumed(Time now) {
   resumed_->statistics.set_downtime_ns(now - resumed_->frozen_at);
   const Duration limit = settings_of(resumed_->parameters).expected_pause();
   if (now - resumed_->frozen_at > limit) {
     resumed_->statistics.set_downtime_cause(downtime_cause(now, limit));
   }
-  report.statistics = resumed_->statistics;
-  host_.report(report);
+  host_.report(transfer_report(pb::TRANSFER_RESUMED));
   resumed_->held_at = 0;  // said once
   if (resumed_->check) return report_check(*resumed_->check);
   if (model_->tracks_pages()) checker_.emplace(model_->pages());
@@ -157,14 +155,9 @@ bool Guest::check_pages() {
 }
 
 void Guest::report_check(const PageCheck& check) {
-  TransferReport report;
-  report.vm = order_.vm;
-  report.job = resumed_->job;
-  report.attempt = resumed_->attempt;
-  report.status = pb::TRANSFER_VERIFIED;
   resumed_->statistics.set_digest(check.match() ? pb::MigrationStatistics::DIGEST_MATCH
                                                 : pb::MigrationStatistics::DIGEST_MISMATCH);
-  report.statistics = resumed_->statistics;
+  TransferReport report = transfer_report(pb::TRANSFER_VERIFIED);
   if (!check.match()) {
     report.error = "page " + std::to_string(*check.first_mismatch) + " of VM '" + order_.vm +
                    "' on " + host_.node() + " does not match its write count";
@@ -177,12 +170,7 @@ void Guest::report_check(const PageCheck& check) {
 void Guest::abandon_check() {
   if (!checker_) return;
   if (missing_) return checker_.reset();  // there is nothing to wait for: its memory is lost
-  TransferReport report;
-  report.vm = order_.vm;
-  report.job = resumed_->job;
-  report.attempt = resumed_->attempt;
-  report.status = pb::TRANSFER_VERIFIED;
-  report.statistics = resumed_->statistics;
+  TransferReport report = transfer_report(pb::TRANSFER_VERIFIED);
   report.error = "VM '" + order_.vm + "' on " + host_.node() + " was stopped after " +
                  std::to_string(checker_->result().pages) + " of " +
                  std::to_string(model_->pages()) + " pages were checked";

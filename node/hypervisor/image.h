@@ -25,10 +25,8 @@ struct PageCheck {
 };
 
 struct Image {
-  std::string vm;
   TaskId job = 0;
   std::uint64_t attempt = 0;
-  std::uint64_t boot_id = 0;
   std::shared_ptr<GuestMemory> memory;
   // Post-copy: which pages are here. Of a modelled VM one page stands for all.
   std::shared_ptr<PresenceMap> presence;

@@ -17,12 +17,8 @@ constexpr std::uint64_t kCompressionTrialBytes = std::uint64_t{2} << 20;
 
 }  // namespace
 
-PageCompressor::PageCompressor() : context_(ZSTD_createCCtx()) {
+PageCompressor::PageCompressor() : context_(ZSTD_createCCtx(), ZSTD_freeCCtx) {
   assert(context_ != nullptr);
-}
-
-void PageCompressor::Free::operator()(ZSTD_CCtx_s* context) const {
-  ZSTD_freeCCtx(context);
 }
 
 std::span<const std::byte> PageCompressor::compress(std::span<const std::byte> raw) {
@@ -33,12 +29,8 @@ std::span<const std::byte> PageCompressor::compress(std::span<const std::byte> r
   return std::span(out_).first(size);
 }
 
-PageDecompressor::PageDecompressor() : context_(ZSTD_createDCtx()) {
+PageDecompressor::PageDecompressor() : context_(ZSTD_createDCtx(), ZSTD_freeDCtx) {
   assert(context_ != nullptr);
-}
-
-void PageDecompressor::Free::operator()(ZSTD_DCtx_s* context) const {
-  ZSTD_freeDCtx(context);
 }
 
 std::optional<std::span<const std::byte>> PageDecompressor::decompress(

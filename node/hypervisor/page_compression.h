@@ -23,10 +23,7 @@ class PageCompressor {
   std::span<const std::byte> compress(std::span<const std::byte> raw);
 
  private:
-  struct Free {
-    void operator()(ZSTD_CCtx_s* context) const;
-  };
-  std::unique_ptr<ZSTD_CCtx_s, Free> context_;
+  std::unique_ptr<ZSTD_CCtx_s, std::size_t (*)(ZSTD_CCtx_s*)> context_;
   std::vector<std::byte> out_;
 };
 
@@ -38,10 +35,7 @@ class PageDecompressor {
                                                        std::size_t raw_bytes);
 
  private:
-  struct Free {
-    void operator()(ZSTD_DCtx_s* context) const;
-  };
-  std::unique_ptr<ZSTD_DCtx_s, Free> context_;
+  std::unique_ptr<ZSTD_DCtx_s, std::size_t (*)(ZSTD_DCtx_s*)> context_;
   std::vector<std::byte> out_;
 };
 

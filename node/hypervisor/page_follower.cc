@@ -50,12 +50,8 @@ bool PageFollower::has_socket() {
   return socket_.valid();
 }
 
-bool PageFollower::is_complete() const {
-  return map_->is_complete();
-}
-
 void PageFollower::follow() {
-  while (!is_complete() && !signal_.aborted()) {
+  while (!map_->is_complete() && !signal_.aborted()) {
     FileDescriptor socket = take_socket();
     if (!socket.valid()) {
       signal_.wait(kNever);
@@ -70,7 +66,7 @@ void PageFollower::receive_from(Channel& channel) {
   asked_for_ = kNoPage;
   if (say_what_is_missing(channel) != Io::kDone) return;
   Time quiet_until = boottime_now() + kSilenceLimit;
-  while (!is_complete() && !has_socket()) {
+  while (!map_->is_complete() && !has_socket()) {
     if (ask_for_wanted(channel) != Io::kDone) return;
     bool readable = false;
     if (channel.await_input(quiet_until, readable) != Io::kDone) return;

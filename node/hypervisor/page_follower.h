@@ -35,7 +35,6 @@ class PageFollower {
   void follow();
 
  private:
-  bool is_complete() const;
   FileDescriptor take_socket();
   bool has_socket();
   void receive_from(Channel& channel);

@@ -18,9 +18,8 @@ PresenceMap::PresenceMap(std::uint64_t pages, const std::vector<std::uint64_t>& 
   assert(is_well_formed(pages, missing));
   for (std::size_t i = 0; i < missing.size(); ++i) {
     words_[i].store(missing[i], std::memory_order_relaxed);
-    missing_at_first_ += static_cast<std::uint64_t>(std::popcount(missing[i]));
+    missing_ += static_cast<std::uint64_t>(std::popcount(missing[i]));
   }
-  missing_.store(missing_at_first_, std::memory_order_release);
 }
 
 bool PresenceMap::is_well_formed(std::uint64_t pages, const std::vector<std::uint64_t>& missing) {

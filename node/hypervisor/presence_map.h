@@ -25,8 +25,6 @@ class PresenceMap {
   // ---- any thread ----
   bool has(std::uint64_t page) const;
   bool is_complete() const { return missing_.load(std::memory_order_acquire) == 0; }
-  std::uint64_t missing_pages() const { return missing_.load(std::memory_order_acquire); }
-  std::uint64_t followed_pages() const { return missing_at_first_ - missing_pages(); }
   std::vector<std::uint64_t> missing() const;
 
   // ---- the guest: one page at a time ----
@@ -45,7 +43,6 @@ class PresenceMap {
   static constexpr std::uint64_t kNoPage = ~std::uint64_t{0};
 
   std::vector<std::atomic<std::uint64_t>> words_;  // a bit is set where the page is missing
-  std::uint64_t missing_at_first_ = 0;
   std::atomic<std::uint64_t> missing_ = 0;
   std::atomic<std::uint64_t> wanted_ = kNoPage;
   std::mutex mutex_;

@@ -179,10 +179,8 @@ bool TransferTarget::hold() {
 
 Image TransferTarget::image_of(const pb::TransferRelease& release) const {
   Image image;
-  image.vm = order_.vm;
   image.job = order_.job;
   image.attempt = order_.attempt;
-  image.boot_id = order_.boot_id;
   image.parameters = order_.parameters;
   image.statistics = release.statistics();
   image.frozen_at = release.frozen_at_ns();

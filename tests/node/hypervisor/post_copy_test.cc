@@ -223,7 +223,7 @@ TEST(PresenceMap, TellsTheGuestWhenItsPageOrTheLastOneCame) {
   EXPECT_TRUE(map.has(0));
   EXPECT_FALSE(map.has(1));
   EXPECT_FALSE(map.has(64));
-  EXPECT_EQ(map.missing_pages(), 3u);
+  EXPECT_EQ(map.missing(), (std::vector<std::uint64_t>{0b1010, 1}));
   int told = 0;
   int asked = 0;
   map.set_arrived([&] { ++told; });
