@@ -415,41 +415,6 @@ void Checker::job_step(handover::Step step, const handover::Process& process, co
   tell(history::HandoverStep{vm, action});
 }
 
-void Checker::source_paused(const handover::Process& process, const std::string& vm, TaskId job) {
-  job_step(handover::Step::kPause, process, vm, job);
-}
-
-void Checker::target_holds_all(const handover::Process& process, const std::string& vm,
-                               TaskId job) {
-  job_step(handover::Step::kHoldAll, process, vm, job);
-}
-
-void Checker::target_holds_state(const handover::Process& process, const std::string& vm,
-                                 TaskId job) {
-  job_step(handover::Step::kHoldState, process, vm, job);
-}
-
-void Checker::target_holds_pages(const handover::Process& process, const std::string& vm,
-                                 TaskId job) {
-  job_step(handover::Step::kHoldPages, process, vm, job);
-}
-
-void Checker::guest_begins(NodeId node, const std::string& vm, std::uint64_t counter) {
-  tell(history::GuestBegins{node, vm, counter});
-}
-
-void Checker::memory_used(NodeId node, std::uint64_t used, std::uint64_t memory) {
-  tell(history::MemoryUsed{node, used, memory});
-}
-
-void Checker::image_verified(NodeId node, const std::string& vm, TaskId job, bool match) {
-  tell(history::ImageVerified{node, vm, job, match});
-}
-
-void Checker::round_ended(history::RoundEnded round) {
-  tell(std::move(round));
-}
-
 // ---- Faults and messages ------------------------------------------------------------------------
 
 std::uint64_t Checker::fault_injected(std::string text, std::vector<NodeId> nodes) {

@@ -21,11 +21,10 @@
 #include "tools/check/hearing.h"
 #include "tools/check/invariants/invariants.h"
 #include "tools/check/judge.h"
-#include "tools/check/observer.h"
 
 namespace failsim::history {
 
-class Checker : public Observer {
+class Checker {
  public:
   // `sink`, if any, gets every fact and outlives the world; `now` is the time of the world.
   Checker(std::function<Time()> now, history::Sink* sink);
@@ -55,25 +54,16 @@ class Checker : public Observer {
   void guest_executes(const handover::Process& process, const std::string& vm, const Epoch& epoch,
                       Time until);
 
-  // Observer.
+  // The guest executes under this epoch from now on, until it stops or until its lease is over.
   void guest_runs(const handover::Process& process, const std::string& vm, const Epoch& epoch,
-                  Time until) override;
+                  Time until);
+  // Its lease was renewed before it was over.
   void guest_runs_on(const handover::Process& process, const std::string& vm, const Epoch& epoch,
-                     Time until) override;
-  void guest_stops(const handover::Process& process, const std::string& vm) override;
-  void source_paused(const handover::Process& process, const std::string& vm, TaskId job) override;
-  void target_holds_all(const handover::Process& process, const std::string& vm,
-                        TaskId job) override;
-  void target_holds_state(const handover::Process& process, const std::string& vm,
-                          TaskId job) override;
-  void target_holds_pages(const handover::Process& process, const std::string& vm,
-                          TaskId job) override;
-  void guest_begins(NodeId node, const std::string& vm, std::uint64_t counter) override;
-  void idle_guest_wrote(const history::VolumeRecord& records) override { tell(records); }
-  void memory_used(NodeId node, std::uint64_t used, std::uint64_t memory) override;
-  void image_verified(NodeId node, const std::string& vm, TaskId job, bool match) override;
-  void round_ended(history::RoundEnded round) override;
-  void memory_received(const history::MemoryReceived& memory) override { tell(memory); }
+                     Time until);
+  void guest_stops(const handover::Process& process, const std::string& vm);
+  // The source has paused its guest, or the target has received the state or the pages.
+  void job_step(handover::Step step, const handover::Process& process, const std::string& vm,
+                TaskId job);
 
   // ---- faults; the number names the fault when it ends ----
   std::uint64_t fault_injected(std::string text, std::vector<NodeId> nodes);
@@ -82,7 +72,7 @@ class Checker : public Observer {
   // ---- messages, for who records the run: the number names the message when it arrives ----
   // What is torn down after a run is no part of it.
   void end_recording() { sink_ = nullptr; }
-  bool is_recorded() const final { return sink_ != nullptr; }
+  bool is_recorded() const { return sink_ != nullptr; }
   std::uint64_t message_sent(const pb::PeerMessage& message);
   void message_received(std::uint64_t id) { tell(history::Received{id}); }
   // A heartbeat that was sent then has reached a process of `node`.
@@ -130,8 +120,6 @@ class Checker : public Observer {
     std::deque<EntryPtr> entries;  // beyond the commit index: a step may compact what it commits
   };
 
-  void job_step(handover::Step step, const handover::Process& process, const std::string& vm,
-                TaskId job);
   void look_at_log(const Member& member, const Effects& effects);
   void look_at_configuration(const Member& leader, const pb::LogEntry& entry);
   void look_at_commit(const Member& member);

@@ -51,7 +51,7 @@ void GuestRunner::order(const GuestOrder& order) {
   if (order.is_unleased != is_unleased()) {
     // The next settle() lets it continue under the other rule, at the same instant.
     catch_up();
-    if (is_executing()) host_.observer().guest_stops(host_.process(), vm_);
+    if (is_executing()) host_.checker().guest_stops(host_.process(), vm_);
     is_executing_ = false;
   }
   order_ = order;
@@ -204,7 +204,7 @@ void GuestRunner::destroy() {
   ++work_;
   if (guest_ != nullptr) host_.account_audit().guest_ended(vm_, host_.self(), is_executing());
   if (is_executing_) {
-    host_.observer().guest_stops(host_.process(), vm_);
+    host_.checker().guest_stops(host_.process(), vm_);
     is_executing_ = false;
   }
   if (guest_ != nullptr) host_.restart_audit().guest_ended(vm_, guest_->device().boot_id, host_);
@@ -345,18 +345,18 @@ void GuestRunner::settle() {
   if (!may_execute || !executed) wake();
   follow_pauses(may_execute);
   if (!may_execute) {
-    if (executed) host_.observer().guest_stops(host_.process(), vm_);
+    if (executed) host_.checker().guest_stops(host_.process(), vm_);
     is_executing_ = false;
     return;
   }
   if (!executed) progressed_to_ = executed_to_ = now;
   if (!std::exchange(has_begun_, true)) {
-    host_.observer().guest_begins(host_.self(), vm_, guest_->counter());
+    host_.checker().tell(history::GuestBegins{host_.self(), vm_, guest_->counter()});
   }
   if (!executed) {
-    host_.observer().guest_runs(host_.process(), vm_, order_.epoch, permitted_until());
+    host_.checker().guest_runs(host_.process(), vm_, order_.epoch, permitted_until());
   } else if (executes_until_ != permitted_until()) {
-    host_.observer().guest_runs_on(host_.process(), vm_, order_.epoch, permitted_until());
+    host_.checker().guest_runs_on(host_.process(), vm_, order_.epoch, permitted_until());
   }
   is_executing_ = true;
   executes_until_ = permitted_until();
@@ -513,7 +513,7 @@ void GuestRunner::hold(TaskId job, std::function<void()> drained) {
   held_by_ = job;
   held_at_ = host_.now();
   settle();
-  host_.observer().source_paused(host_.process(), vm_, job);
+  host_.checker().job_step(handover::Step::kPause, host_.process(), vm_, job);
   drained_ = std::move(drained);
   if (host_.makes(Mistake::kResumeSourceByTimer)) {
     host_.later(kSecond, [this, work = work_, job] {
@@ -562,9 +562,9 @@ void GuestRunner::wake() {
   host_.progress_audit().wrote(vm_, next - idle_->interval, idle_->interval);
   guest_->set_counter(counter());
   idle_.reset();
-  host_.observer().idle_guest_wrote({vm_, *registered_epoch_, guest_->counter(), host_.self(),
-                                     host_.boot_incarnation(),
-                                     static_cast<std::uint64_t>(writes)});
+  host_.checker().tell(history::VolumeRecord{vm_, *registered_epoch_, guest_->counter(),
+                                             host_.self(), host_.boot_incarnation(),
+                                             static_cast<std::uint64_t>(writes)});
   schedule_quantum(std::max<Duration>(next - host_.now(), 0));
 }
 

@@ -128,7 +128,7 @@ void Host::wake_guests_at_lease_end() {
 
 void Host::follow_orders() {
   const Time until = lease_until();
-  const bool is_renewed = until > settled_until_ && !world_.observer.is_recorded();
+  const bool is_renewed = until > settled_until_ && !world_.checker.is_recorded();
   if (now() >= settled_until_ || (until != settled_until_ && !is_renewed)) return settle();
   settled_until_ = until;
   settled_at_ = now();
@@ -154,7 +154,7 @@ void Host::stop_service() {
   for (const auto& [vm, runner] : runners_) {
     if (!runner->is_unleased()) runner->stop();
   }
-  world_.observer.memory_used(self_, used_bytes_, memory_bytes_);
+  world_.checker.tell(history::MemoryUsed{self_, used_bytes_, memory_bytes_});
 }
 
 void Host::start_service(Incarnation incarnation, Report report) {
@@ -263,7 +263,7 @@ bool Host::reserve(std::uint64_t bytes) {
   const std::uint64_t taken = used_bytes_ + machine_.faults.taken_bytes();
   if (taken > memory_bytes_ || bytes > memory_bytes_ - taken) return false;
   used_bytes_ += bytes;
-  world_.observer.memory_used(self_, used_bytes_, memory_bytes_);
+  world_.checker.tell(history::MemoryUsed{self_, used_bytes_, memory_bytes_});
   return true;
 }
 

@@ -27,8 +27,8 @@
 #include "tools/backend/simulation/host_faults.h"
 #include "tools/backend/simulation/network.h"
 #include "tools/backend/simulation/shared_volume.h"
+#include "tools/check/checker.h"
 #include "tools/check/invariants/invariants.h"
-#include "tools/check/observer.h"
 
 namespace failsim::sim {
 
@@ -64,7 +64,7 @@ struct HostWorld {
   EventQueue& queue;
   Network& network;
   SharedVolume& volume;
-  history::Observer& observer;
+  history::Checker& checker;
   const HostQuality& quality;
   const DirtyRates& dirty_rates;
   Breakpoints& breakpoints;
@@ -142,7 +142,7 @@ class Host : public std::enable_shared_from_this<Host> {
   Mistakes mistakes() const { return world_.mistakes; }
   const HostQuality& quality() const { return world_.quality; }
   const DirtyRates& dirty_rates() const { return world_.dirty_rates; }
-  history::Observer& observer() { return world_.observer; }
+  history::Checker& checker() { return world_.checker; }
   AccountAudit& account_audit() { return world_.account_audit; }
   LeaderLossAudit& leader_loss_audit() { return world_.leader_loss_audit; }
   ProgressAudit& progress_audit() { return world_.progress_audit; }

@@ -198,10 +198,10 @@ void Sender::end_round(const RoundEnd& end) {
     policy_.set_bandwidth(rate());
     decision_ = policy_.round_ended(end);
   }
-  host_.observer().round_ended({host_.self(), order_.vm, order_.job, order_.attempt, number,
-                                settings_of(order_.parameters).max_rounds, end.bytes_sent,
-                                end.dirty_bytes, is_decided,
-                                is_decided ? PrecopyDecision::kSwitch : decision_});
+  host_.checker().tell(history::RoundEnded{host_.self(), order_.vm, order_.job, order_.attempt,
+                                           number, settings_of(order_.parameters).max_rounds,
+                                           end.bytes_sent, end.dirty_bytes, is_decided,
+                                           is_decided ? PrecopyDecision::kSwitch : decision_});
   if (decision_ == PrecopyDecision::kFail) {
     return report_failure(VMTaskResult::kTimeOutError,
                           not_converging_message(order_.vm, node_name(host_.self()),

@@ -66,7 +66,7 @@ void Receiver::prepare() {
 }
 
 void Receiver::take_pages(const PageCounts& pages, std::uint64_t bytes) {
-  host_.observer().memory_received({host_.self(), order_.job, order_.attempt, bytes});
+  host_.checker().tell(history::MemoryReceived{host_.self(), order_.job, order_.attempt, bytes});
   for (const auto& [page, count] : pages) counts_[page] = count;
 }
 
@@ -92,12 +92,12 @@ void Receiver::take_release(Release release) {
   holds_image_ = true;
   if (release_.missing) {
     following_.emplace(host_, order_, *release_.missing);
-    host_.observer().target_holds_state(host_.process(), order_.vm, order_.job);
+    host_.checker().job_step(handover::Step::kHoldState, host_.process(), order_.vm, order_.job);
     statistics_ = release_.statistics;
     status_ = pb::TRANSFER_HOLDS_STATE;
     return say(status_);
   }
-  host_.observer().target_holds_all(host_.process(), order_.vm, order_.job);
+  host_.checker().job_step(handover::Step::kHoldAll, host_.process(), order_.vm, order_.job);
   status_ = pb::TRANSFER_HOLDS_ALL;
   statistics_ = release_.statistics;
   say(pb::TRANSFER_HOLDS_ALL);
@@ -142,7 +142,7 @@ void Receiver::note_pages_here() {
   statistics_.set_bytes_sent(release_.statistics.bytes_sent() +
                              following_->followed() * kPageBytes);
   if (!following_->missing().empty()) return;
-  host_.observer().target_holds_pages(host_.process(), order_.vm, order_.job);
+  host_.checker().job_step(handover::Step::kHoldPages, host_.process(), order_.vm, order_.job);
   status_ = pb::TRANSFER_HOLDS_PAGES;
   say(status_);
   begin_check();
@@ -159,7 +159,7 @@ void Receiver::begin_check() {
 
 void Receiver::verified() {
   const bool match = matches();
-  host_.observer().image_verified(host_.self(), order_.vm, order_.job, match);
+  host_.checker().tell(history::ImageVerified{host_.self(), order_.vm, order_.job, match});
   if (!match) host_.progress_audit().memory_damaged(order_.vm, device().boot_id);
   status_ = pb::TRANSFER_VERIFIED;
   statistics_.set_digest(match ? pb::MigrationStatistics::DIGEST_MATCH

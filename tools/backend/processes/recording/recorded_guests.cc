@@ -37,7 +37,7 @@ void RecordedGuests::happened(const handover::Process& boot, const pb::Observati
   } else if (observation.has_guest_executes()) {
     const auto& executes = observation.guest_executes();
     if (executes.is_first()) {
-      checker_.guest_begins(process.node, executes.vm(), executes.counter());
+      checker_.tell(history::GuestBegins{process.node, executes.vm(), executes.counter()});
     }
     const Epoch epoch = epoch_of(executes.epoch());
     site.executing[executes.vm()] = {epoch, executes.is_unleased()};
@@ -49,8 +49,8 @@ void RecordedGuests::happened(const handover::Process& boot, const pb::Observati
     checker_.guest_stops(process, observation.guest_stops().vm());
   } else if (observation.has_guest_paused()) {
     site.guests[observation.guest_paused().vm()].is_held_by_transfer = true;
-    checker_.source_paused(process, observation.guest_paused().vm(),
-                           observation.guest_paused().job());
+    checker_.job_step(handover::Step::kPause, process, observation.guest_paused().vm(),
+                      observation.guest_paused().job());
   } else if (observation.has_guest_held()) {
     const auto& held = observation.guest_held();
     if (held.held()) {
@@ -83,7 +83,7 @@ void RecordedGuests::round_ended(NodeId node, const pb::Observation::RoundEnded&
   ended.dirty_bytes = round.dirty_bytes();
   ended.is_decided = round.is_decided();
   ended.decision = static_cast<PrecopyDecision>(round.decision());
-  checker_.round_ended(ended);
+  checker_.tell(ended);
 }
 
 // A quantum that began after the lease is executed time, whatever was granted.

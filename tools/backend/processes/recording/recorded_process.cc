@@ -144,18 +144,18 @@ void RecordedProcess::look_at_event(const Event& event, history::Checker& checke
     checker.batches_written(process_.node, persisted->sequence);
   } else if (const auto* report = std::get_if<TransferReport>(&event)) {
     if (report->status == pb::TRANSFER_HOLDS_ALL) {
-      checker.target_holds_all(process_, report->vm, report->job);
+      checker.job_step(handover::Step::kHoldAll, process_, report->vm, report->job);
     } else if (report->status == pb::TRANSFER_HOLDS_STATE) {
-      checker.target_holds_state(process_, report->vm, report->job);
+      checker.job_step(handover::Step::kHoldState, process_, report->vm, report->job);
     } else if (report->status == pb::TRANSFER_HOLDS_PAGES) {
-      checker.target_holds_pages(process_, report->vm, report->job);
+      checker.job_step(handover::Step::kHoldPages, process_, report->vm, report->job);
     }
     const auto digest = report->statistics.digest();
     const bool is_verdict = report->status == pb::TRANSFER_VERIFIED &&
                             digest != pb::MigrationStatistics::DIGEST_UNKNOWN;
     if (is_verdict) {
-      checker.image_verified(process_.node, report->vm, report->job,
-                             digest == pb::MigrationStatistics::DIGEST_MATCH);
+      checker.tell(history::ImageVerified{process_.node, report->vm, report->job,
+                                          digest == pb::MigrationStatistics::DIGEST_MATCH});
     }
   } else if (const auto* leaving = std::get_if<Leaving>(&event)) {
     checker.guests_stopped(process_.node, process_.incarnation, leaving->computer_stays_on);
