@@ -148,10 +148,6 @@ void Checker::process_ended(NodeId node, Incarnation incarnation, bool computer_
   tell(history::ProcessEnded{node, incarnation, computer_is_on});
 }
 
-void Checker::guests_stopped(NodeId node, Incarnation incarnation, bool computer_is_on) {
-  tell(history::GuestsStopped{{node, incarnation}, computer_is_on});
-}
-
 void Checker::store_opened(NodeId node, const Recovered& recovered, Incarnation process) {
   const std::uint32_t generation = generation_of(process);
   if (std::exchange(generations_[node], generation) != generation)
@@ -160,10 +156,6 @@ void Checker::store_opened(NodeId node, const Recovered& recovered, Incarnation 
   progress.hard_state = recovered.hard_state;
   progress.entries.assign(recovered.entries.begin(), recovered.entries.end());
   tell(history::Stored{node, 0, recovered.hard_state, last_entry(recovered)});
-}
-
-void Checker::batches_written(NodeId node, std::uint64_t sequence) {
-  tell(history::Synced{node, sequence});
 }
 
 void Checker::after_step(const Member& member, const Effects& effects) {
@@ -393,14 +385,6 @@ void Checker::guest_runs_on(const handover::Process& process, const std::string&
   if (is_recorded()) guest_executes(process, vm, epoch, until);
 }
 
-void Checker::lease_lasts(const handover::Process& process, Time until) {
-  tell(history::LeaseLasts{process, until});
-}
-
-void Checker::clock_rate(NodeId node, std::int64_t ppm) {
-  tell(history::ClockRate{node, ppm});
-}
-
 void Checker::guest_stops(const handover::Process& process, const std::string& vm) {
   tell(history::Stops{process.node, vm, process.incarnation});
   coverage_.guest_stops(process.node, vm);
@@ -420,10 +404,6 @@ void Checker::job_step(handover::Step step, const handover::Process& process, co
 std::uint64_t Checker::fault_injected(std::string text, std::vector<NodeId> nodes) {
   tell(history::FaultInjected{++last_fault_, std::move(text), std::move(nodes)});
   return last_fault_;
-}
-
-void Checker::fault_healed(std::uint64_t fault) {
-  tell(history::FaultHealed{fault});
 }
 
 std::uint64_t Checker::message_sent(const pb::PeerMessage& message) {

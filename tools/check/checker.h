@@ -34,18 +34,11 @@ class Checker {
   void begins_with(NodeId node, const ClusterState& state);
   void process_started(NodeId node);
   void process_ended(NodeId node, Incarnation incarnation, bool computer_is_on = false);
-  // The process is about to leave: its guests are stopped for good.
-  void guests_stopped(NodeId node, Incarnation incarnation, bool computer_is_on = false);
   void store_opened(NodeId node, const Recovered& recovered, Incarnation process);
-  void batches_written(NodeId node, std::uint64_t sequence);
   void after_step(const Member& member, const Effects& effects);
 
-  // The lease of the process lasts until this true time; also when that has moved.
-  void lease_lasts(const handover::Process& process, Time until);
-  // The clock of the node runs too fast (or, negative, too slow) by so many millionths. Beyond the
-  // bound that leases rely on, two nodes may execute one VM: that is no fault of the product, and
-  // is kept apart, among the broken assumptions.
-  void clock_rate(NodeId node, std::int64_t ppm);
+  // If clocks run further apart than leases allow, two nodes may execute one VM. That is no fault
+  // of the product, so such violations are kept apart.
   const std::vector<invariants::Violation>& broken_assumptions() const {
     return judge_.broken_assumptions().violations();
   }
@@ -67,19 +60,15 @@ class Checker {
 
   // ---- faults; the number names the fault when it ends ----
   std::uint64_t fault_injected(std::string text, std::vector<NodeId> nodes);
-  void fault_healed(std::uint64_t fault);
 
   // ---- messages, for who records the run: the number names the message when it arrives ----
   // What is torn down after a run is no part of it.
   void end_recording() { sink_ = nullptr; }
   bool is_recorded() const { return sink_ != nullptr; }
   std::uint64_t message_sent(const pb::PeerMessage& message);
-  void message_received(std::uint64_t id) { tell(history::Received{id}); }
   // A heartbeat that was sent then has reached a process of `node`.
   void heartbeat_heard(NodeId node, NodeId of, Time sent);
 
-  // A client was told that its cancel of this job has succeeded.
-  void cancel_accepted(TaskId job) { tell(history::CancelAccepted{job}); }
 
   // ---- when the world is quiet ----
   // All members at one index have one state: hashed now, whatever was sampled before.

@@ -258,7 +258,7 @@ class Run {
                  [this](const pb::Request& request, const pb::Reply& reply) {
                    result_.answer = answer_of(request, reply);
                    if (history::is_accepted_cancel(request, reply)) {
-                     stage_.world().checker().cancel_accepted(reply.task());
+                     stage_.world().checker().tell(history::CancelAccepted{reply.task()});
                    }
                  });
     }

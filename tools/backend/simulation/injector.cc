@@ -165,7 +165,7 @@ Result<FaultId> Injector::inject(const fault::Order& order, bool is_by_failpoint
                       to_text(order) + " (" + text_of(order, hit) + ")");
   const std::uint64_t told = world_.checker().fault_injected(to_text(order), concerned(order, hit));
   // What only strikes is over at once; what it did is seen where it struck.
-  if (!undo.value() || !order.kind->lasts) world_.checker().fault_healed(told);
+  if (!undo.value() || !order.kind->lasts) world_.checker().tell(history::FaultHealed{told});
   if (undo.value()) {
     keep(id, order, hit, weakened, undo.take());
     in_force_.at(id).told = told;
@@ -203,7 +203,7 @@ std::optional<Error> Injector::heal(FaultId id) {
   world_.trace().note(world_.now(), kNoNode, "healed", {id});
   world_.note(fault_note(incident::ActionNote::What::kHealed, id));
   found.mapped().undo();
-  world_.checker().fault_healed(found.mapped().told);
+  world_.checker().tell(history::FaultHealed{found.mapped().told});
   if (listener_.ended) listener_.ended(found.mapped().shown);
   return std::nullopt;
 }

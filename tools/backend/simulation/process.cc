@@ -159,7 +159,7 @@ void Process::go_on() {
 }
 
 void Process::tell_lease() {
-  world_.checker.lease_lasts({member_->self(), incarnation()}, host_->lease_until());
+  world_.checker.tell(history::LeaseLasts{{member_->self(), incarnation()}, host_->lease_until()});
 }
 
 void Process::clock_changed() {
@@ -174,7 +174,8 @@ void Process::leave(Leaving leaving) {
   const std::shared_ptr<Process> self = shared_from_this();
   is_shutting_down_ = !leaving.computer_stays_on;
   is_shutting_down_ ? host_->stop_guests() : host_->stop_service();
-  world_.checker.guests_stopped(member_->self(), member_->incarnation(), leaving.computer_stays_on);
+  world_.checker.tell(
+      history::GuestsStopped{{member_->self(), member_->incarnation()}, leaving.computer_stays_on});
   deliver(leaving);
   if (is_ending_ || is_gone_) return;
   is_ending_ = true;
@@ -343,7 +344,7 @@ void Process::perform_after(std::vector<After>& after) {
 }
 
 void Process::written(std::uint64_t sequence) {
-  world_.checker.batches_written(member_->self(), sequence);
+  world_.checker.tell(history::Synced{member_->self(), sequence});
   std::vector<fault::Passage> passed;
   for (const Waiting& waiting : waiting_) {
     if (waiting.sequence > sequence) break;

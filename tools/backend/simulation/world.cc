@@ -328,7 +328,8 @@ bool World::ask(NodeId node, const pb::Request& request, Process::Replied replie
   if (running == nullptr || !is_reachable(node)) return false;
   // Whoever asked: a cancel that was accepted has to end as one.
   replied = [this, request, tell = std::move(replied)](const pb::Reply& reply) {
-    if (history::is_accepted_cancel(request, reply)) checker_.cancel_accepted(reply.task());
+    if (history::is_accepted_cancel(request, reply))
+      checker_.tell(history::CancelAccepted{reply.task()});
     tell(reply);
   };
   running->ask(request, std::move(replied));
@@ -417,7 +418,7 @@ void World::hand_over(NodeId to, Event& letter, std::uint64_t id, Time sent) {
       running->member().listens_to(message)) {
     checker_.heartbeat_heard(to, message.from(), sent);
   }
-  if (checker_.is_recorded()) checker_.message_received(id);
+  if (checker_.is_recorded()) checker_.tell(history::Received{id});
   running->deliver(letter);
 }
 

@@ -255,7 +255,7 @@ const Member& World::member(NodeId node) const {
 }
 
 void World::clock_changed(NodeId node) {
-  checker_.clock_rate(node, seats_.at(node).machine.clock.ppm());
+  checker_.tell(history::ClockRate{node, seats_.at(node).machine.clock.ppm()});
   if (seats_.at(node).machine.clock.ppm() != 0) note_wrong_clock();
   if (is_on(node)) computer(node)->clock_changed();
 }

@@ -78,7 +78,8 @@ void RecordedFaults::ended(const handover::Process& performer, std::uint64_t id)
   const bool is_paused = fault.paused.erase(performer) > 0;
   if (!part.empty() && !is_paused) act(performer, part.mapped(), false);
   if (!fault.parts.empty() || fault.told_as == 0) return;
-  checker_.fault_healed(std::exchange(fault.told_as, 0));  // A restarted node may resume it.
+  // A restarted node may resume it.
+  checker_.tell(history::FaultHealed{std::exchange(fault.told_as, 0)});
 }
 
 void RecordedFaults::process_starts(NodeId node) {
@@ -103,7 +104,7 @@ void RecordedFaults::act(const handover::Process& performer, const Order& order,
   if (effect == Effect::kDriftClock) {
     const std::int64_t ppm =
         order.value("direction") == 0 ? order.value("ppm") : -order.value("ppm");
-    checker_.clock_rate(performer.node, begins ? ppm : 0);
+    checker_.tell(history::ClockRate{performer.node, begins ? ppm : 0});
   }
   if (fault::loses_synced_writes(effect)) {
     // When the fault ends, a process may still be starting on the wrong disk. The process after

@@ -33,7 +33,7 @@ void RecordedGuests::happened(const handover::Process& boot, const pb::Observati
   Site& site = sites_[process];
   if (observation.has_service_stopped()) {
     site.has_service_stopped = true;
-    checker_.guests_stopped(process.node, process.incarnation, true);
+    checker_.tell(history::GuestsStopped{process, true});
   } else if (observation.has_guest_executes()) {
     const auto& executes = observation.guest_executes();
     if (executes.is_first()) {
@@ -96,7 +96,7 @@ void RecordedGuests::ran_last(const handover::Process& boot, const std::string& 
 }
 
 void RecordedGuests::lease_lasts(const handover::Process& process, Time until) {
-  checker_.lease_lasts(process, until);
+  checker_.tell(history::LeaseLasts{process, until});
   Site& site = sites_[process];
   site.lease_until = until;
   for (const auto& [vm, execution] : site.executing) {

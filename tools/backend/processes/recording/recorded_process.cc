@@ -123,7 +123,7 @@ void RecordedProcess::receive(const pb::PeerMessage& message, history::Checker& 
   } else if (mail.take_damage()) {
     checker.expect("S21", true);
   }
-  if (const auto id = mail.received(message)) checker.message_received(*id);
+  if (const auto id = mail.received(message)) checker.tell(history::Received{*id});
   if (!message.has_heartbeat() || !member_->listens_to(message)) return;
   const std::optional<Time> sent = mail.beat_received(message);
   if (sent && !message.heartbeat().is_probe()) checker.heartbeat_heard(process_.node, message.from(), *sent);
@@ -141,7 +141,7 @@ void RecordedProcess::look_at_event(const Event& event, history::Checker& checke
     writes_.read_begins(process_, reads->token);
   } else if (const auto* persisted = std::get_if<Persisted>(&event)) {
     written_ = persisted->sequence;
-    checker.batches_written(process_.node, persisted->sequence);
+    checker.tell(history::Synced{process_.node, persisted->sequence});
   } else if (const auto* report = std::get_if<TransferReport>(&event)) {
     if (report->status == pb::TRANSFER_HOLDS_ALL) {
       checker.job_step(handover::Step::kHoldAll, process_, report->vm, report->job);
@@ -158,7 +158,7 @@ void RecordedProcess::look_at_event(const Event& event, history::Checker& checke
                                           digest == pb::MigrationStatistics::DIGEST_MATCH});
     }
   } else if (const auto* leaving = std::get_if<Leaving>(&event)) {
-    checker.guests_stopped(process_.node, process_.incarnation, leaving->computer_stays_on);
+    checker.tell(history::GuestsStopped{process_, leaving->computer_stays_on});
   }
 }
 
@@ -197,7 +197,7 @@ void RecordedProcess::say(const After& said, history::Checker& checker, Recorded
                                    history::outcome_text(reply->reply)});
   }
   if (history::is_accepted_cancel(request, reply->reply)) {
-    checker.cancel_accepted(reply->reply.task());
+    checker.tell(history::CancelAccepted{reply->reply.task()});
   }
 }
 
