@@ -33,21 +33,16 @@ struct RunIdentity {
   bool operator==(const RunIdentity&) const = default;
 };
 
-// Writes facts as they come.
+// Writes facts as they come. Heartbeats are left out, because they are numerous and tell little.
 class HistoryWriter : public Sink {
  public:
-  struct Options {
-    bool heartbeats = false;  // messages of this kind are most of all and tell least
-  };
   // `out` outlives the writer; whether writing succeeded is asked of it.
-  HistoryWriter(std::ostream& out, const RunIdentity& run, Options options);
-  HistoryWriter(std::ostream& out, const RunIdentity& run) : HistoryWriter(out, run, Options()) {}
+  HistoryWriter(std::ostream& out, const RunIdentity& run);
 
   void take(Time now, const Fact& fact) override;
 
  private:
   std::ostream& out_;
-  const Options options_;
   std::map<std::uint64_t, RowPtr<pb::EventRecord>> events_;  // written in full before
   std::set<std::uint64_t> left_out_;                         // messages
   std::string line_;

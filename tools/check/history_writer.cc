@@ -103,8 +103,7 @@ void append_quoted(std::string& out, std::string_view text) {
   out += boost::json::serialize(boost::json::string_view(text));
 }
 
-HistoryWriter::HistoryWriter(std::ostream& out, const RunIdentity& run, Options options)
-    : out_(out), options_(options) {
+HistoryWriter::HistoryWriter(std::ostream& out, const RunIdentity& run) : out_(out) {
   std::string line = "{\"" + std::string(kHistoryKey) + "\":" + std::to_string(kHistoryVersion);
   Writing writing(line, events_);
   writing.field("title", run.title);
@@ -114,15 +113,13 @@ HistoryWriter::HistoryWriter(std::ostream& out, const RunIdentity& run, Options 
 }
 
 void HistoryWriter::take(Time now, const Fact& fact) {
-  if (!options_.heartbeats) {
-    const Sent* sent = std::get_if<Sent>(&fact);
-    if (sent != nullptr && sent->type == "heartbeat") {
-      left_out_.insert(sent->id);
-      return;
-    }
-    const Received* received = std::get_if<Received>(&fact);
-    if (received != nullptr && left_out_.contains(received->id)) return;
+  const Sent* sent = std::get_if<Sent>(&fact);
+  if (sent != nullptr && sent->type == "heartbeat") {
+    left_out_.insert(sent->id);
+    return;
   }
+  const Received* received = std::get_if<Received>(&fact);
+  if (received != nullptr && left_out_.contains(received->id)) return;
   line_ = "{\"time_ns\":" + std::to_string(now) + ",\"kind\":\"";
   Writing writing(line_, events_);
   std::visit(

@@ -190,15 +190,11 @@ TEST(History, WhatIsNoHistoryIsRefused) {
   }
 }
 
-TEST(History, HeartbeatsAreLeftOutUnlessAskedFor) {
+TEST(History, HeartbeatsAreLeftOut) {
   Sent beat;
   beat.id = 1;
   beat.type = "heartbeat";
   EXPECT_EQ(written({{1, beat}, {2, Received{1}}}), written({}));
-  std::ostringstream out;
-  HistoryWriter all(out, kRun, {.heartbeats = true});
-  all.take(1, beat);
-  EXPECT_NE(out.str(), written({}));
 }
 
 }  // namespace
