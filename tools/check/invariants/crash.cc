@@ -351,7 +351,7 @@ void Failovers::vm_row(const pb::Vm& vm) {
   const bool is_left_alone =
       has_to_run && !vm.is_unclustered() && vm.job() == 0 && vm.operation().task() == 0;
   if (is_left_alone) {
-    undisturbed_[vm.name()] = vm.config().memory_bytes();
+    undisturbed_.insert(vm.name());
   } else {
     undisturbed_.erase(vm.name());
     lost_.erase(vm.name());

@@ -180,7 +180,7 @@ class Failovers {
   std::set<std::pair<NodeId, NodeId>> cut_;
   std::set<NodeId> down_;
   std::map<std::string, Execution> executions_;
-  std::map<std::string, std::uint64_t> undisturbed_;  // VMs that should run, with their memory
+  std::set<std::string> undisturbed_;                 // VMs that should run
   std::map<std::string, std::uint64_t> all_vms_;      // memory
   std::map<std::string, Lost> lost_;
   std::set<NodeId> paused_;

@@ -94,35 +94,33 @@ void Executions::executes(const std::string& vm, NodeId node, Time now, const Un
                           Findings& findings) {
   if (until <= now) return;
   findings.evaluated("S1");
-  std::map<NodeId, Span>& spans = spans_[vm];
-  for (const auto& [other, span] : spans) {
-    if (other == node || span.until <= now) continue;
+  std::map<NodeId, Until>& nodes = until_[vm];
+  for (const auto& [other, other_until] : nodes) {
+    if (other == node || other_until <= now) continue;
     findings.add("S1", "VM " + vm + " executes on " + node_name(node) + " while " +
                            node_name(other) + " still executes it");
   }
-  Span& own = spans[node];
-  if (own.until <= now) own.from = now;
-  own.until = until;
+  nodes[node] = until;
 }
 
 void Executions::stops(const std::string& vm, NodeId node, Time now) {
-  const auto found = spans_.find(vm);
-  if (found == spans_.end()) return;
-  const auto span = found->second.find(node);
-  if (span != found->second.end()) span->second.until = std::min<Time>(span->second.until, now);
+  const auto found = until_.find(vm);
+  if (found == until_.end()) return;
+  const auto own = found->second.find(node);
+  if (own != found->second.end()) own->second = std::min<Time>(own->second, now);
 }
 
 void Executions::node_died(NodeId node, Time now) {
-  for (const auto& [vm, spans] : spans_) {
-    if (spans.contains(node)) stops(vm, node, now);
+  for (const auto& [vm, nodes] : until_) {
+    if (nodes.contains(node)) stops(vm, node, now);
   }
 }
 
 bool Executions::is_executing(const std::string& vm, Time now) const {
-  const auto found = spans_.find(vm);
-  if (found == spans_.end()) return false;
+  const auto found = until_.find(vm);
+  if (found == until_.end()) return false;
   return std::any_of(found->second.begin(), found->second.end(),
-                     [&](const auto& entry) { return entry.second.until > now; });
+                     [&](const auto& entry) { return entry.second > now; });
 }
 
 // ---- S3 -----------------------------------------------------------------------------------------

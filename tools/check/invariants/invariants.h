@@ -104,11 +104,7 @@ class Executions {
   bool is_executing(const std::string& vm, Time now) const;
 
  private:
-  struct Span {
-    Time from = 0;
-    Until until;
-  };
-  std::map<std::string, std::map<NodeId, Span>> spans_;
+  std::map<std::string, std::map<NodeId, Until>> until_;
 };
 
 // S3: an epoch of a VM has one owner, and the epochs of a VM only rise at every replica.
@@ -268,7 +264,6 @@ class Journals {
               Incarnation writer, Findings& findings, std::uint64_t count = 1);
   // A guest is about to execute and believes that its journal ends here.
   void begins(const std::string& vm, NodeId node, std::uint64_t counter, Findings& findings);
-  void deleted(const std::string& vm) { journals_.erase(vm); }
 
  private:
   struct Journal {

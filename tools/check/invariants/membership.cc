@@ -12,8 +12,6 @@ namespace {
 constexpr Duration kOnTheWay = 2 * kSecond;
 // Elections are repeated while processes start and disks are slow.
 constexpr Duration kSettlingTime = 10 * kSecond;
-// Gaps that are remembered of a pair of nodes.
-constexpr std::size_t kGapsKept = 16;
 
 }  // namespace
 
@@ -43,18 +41,17 @@ void Silences::votes(NodeId leader, const std::vector<NodeId>& voters, bool is_c
 }
 
 void Silences::unheard(NodeId node, NodeId of, Time since, Time until) {
-  std::vector<Gap>& gaps = gaps_[std::pair(node, of)];
-  if (!gaps.empty() && since <= gaps.back().until) {
-    gaps.back() = {std::min(gaps.back().since, since), std::max(gaps.back().until, until)};
-    return;
+  const Gap* last = last_gap(node, of);
+  if (last != nullptr && since <= last->until) {
+    since = std::min(last->since, since);
+    until = std::max(last->until, until);
   }
-  if (gaps.size() == kGapsKept) gaps.erase(gaps.begin());
-  gaps.push_back({since, until});
+  last_gaps_[std::pair(node, of)] = {since, until};
 }
 
 const Silences::Gap* Silences::last_gap(NodeId node, NodeId of) const {
-  const auto found = gaps_.find(std::pair(node, of));
-  return found == gaps_.end() ? nullptr : &found->second.back();
+  const auto found = last_gaps_.find(std::pair(node, of));
+  return found == last_gaps_.end() ? nullptr : &found->second;
 }
 
 // As long as news is believed, twice: the voter's of the node and the leader's of the voter.

@@ -66,7 +66,7 @@ class Silences {
   std::map<NodeId, std::pair<std::vector<NodeId>, std::vector<NodeId>>> voters_;
   std::map<NodeId, Duration> detection_times_;
   std::set<NodeId> replaced_;
-  std::map<std::pair<NodeId, NodeId>, std::vector<Gap>> gaps_;  // (who, of whom), oldest first
+  std::map<std::pair<NodeId, NodeId>, Gap> last_gaps_;  // (who, of whom)
 };
 
 // S19: the incarnations of a node only rise, at every replica: a process that was replaced does not
