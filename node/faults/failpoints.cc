@@ -4,6 +4,7 @@
 #include <chrono>
 #include <csignal>
 #include <deque>
+#include <iterator>
 #include <thread>
 #include <utility>
 #include <variant>
@@ -30,8 +31,7 @@ class Failpoints final : public StepPoints {
   bool may_receive(const Member& member, Event& event) override {
     std::vector<fault::Passage> passed =
         fault::passages(fault::carried(member, event), Stage::kOnReceive);
-    for (fault::Passage& one : fault::passages(member, event, rounds_))
-      passed.push_back(std::move(one));
+    std::ranges::move(fault::passages(member, event, rounds_), std::back_inserter(passed));
     const bool is_lost = pass(passed);
     if (!migration_failure_.empty()) {
       event = fault::failed_report(std::get<TransferReport>(event),
@@ -60,13 +60,7 @@ class Failpoints final : public StepPoints {
 
   bool writes_alone() const override { return !step_.leading.empty() || !step_.following.empty(); }
 
-  void before_write() override {
-    std::vector<fault::Passage> passed = fault::passages(step_.leading, Stage::kBeforePersist);
-    for (fault::Passage& one : fault::passages(step_.following, Stage::kBeforePersist)) {
-      passed.push_back(std::move(one));
-    }
-    pass(passed);
-  }
+  void before_write() override { pass(step_.passages(Stage::kBeforePersist)); }
 
   void awaits(std::uint64_t sequence, std::uint64_t first, std::uint64_t end) override {
     if (writes_alone()) waiting_.push_back({std::exchange(step_, {}), sequence, first, end});
@@ -77,11 +71,7 @@ class Failpoints final : public StepPoints {
     for (Waiting& waiting : waiting_) {
       if (waiting.sequence > sequence) break;
       if (std::exchange(waiting.is_written, true)) continue;
-      for (const auto* carried : {&waiting.step.leading, &waiting.step.following}) {
-        for (fault::Passage& one : fault::passages(*carried, Stage::kAfterPersist)) {
-          passed.push_back(std::move(one));
-        }
-      }
+      std::ranges::move(waiting.step.passages(Stage::kAfterPersist), std::back_inserter(passed));
     }
     pass(passed);
     std::erase_if(waiting_, [](const Waiting& waiting) {
@@ -112,6 +102,12 @@ class Failpoints final : public StepPoints {
   struct Step {
     std::vector<Carried> leading;
     std::vector<Carried> following;
+
+    std::vector<fault::Passage> passages(Stage stage) const {
+      std::vector<fault::Passage> passed = fault::passages(leading, stage);
+      std::ranges::move(fault::passages(following, stage), std::back_inserter(passed));
+      return passed;
+    }
   };
   // A step whose batch is under way, or whose `after` is being said.
   struct Waiting {

@@ -18,35 +18,21 @@ using rocksdb::IOOptions;
 using rocksdb::IOStatus;
 using rocksdb::Slice;
 
-class Disk {
- public:
-  explicit Disk(Switchboard& switchboard) : switchboard_(switchboard) {}
-
-  IOStatus before_write(std::uint64_t bytes, bool is_sync) {
-    switchboard_.wait_for_disk(is_sync);
-    const std::optional<DiskError> error = switchboard_.write_error(bytes);
-    if (!error) return IOStatus::OK();
-    switch (*error) {
-      case DiskError::kNoSpace:
-        return IOStatus::NoSpace("No space left on device");
-      case DiskError::kReadOnly:
-        return IOStatus::IOError("Read-only file system");
-      case DiskError::kIoError:
-        break;
-    }
-    return IOStatus::IOError("Input/output error");
-  }
-
- private:
-  Switchboard& switchboard_;
-};
+IOStatus before_write(Switchboard& switchboard, std::uint64_t bytes, bool is_sync) {
+  switchboard.wait_for_disk(is_sync);
+  const std::optional<DiskError> error = switchboard.write_error(bytes);
+  if (!error) return IOStatus::OK();
+  if (error == DiskError::kNoSpace) return IOStatus::NoSpace("No space left on device");
+  if (error == DiskError::kReadOnly) return IOStatus::IOError("Read-only file system");
+  return IOStatus::IOError("Input/output error");
+}
 
 class File final : public rocksdb::FSWritableFileOwnerWrapper {
  public:
-  File(std::unique_ptr<FSWritableFile> file, Disk& disk, SyncLedger& ledger, std::string path,
-       std::uint64_t bytes)
+  File(std::unique_ptr<FSWritableFile> file, Switchboard& faults, SyncLedger& ledger,
+       std::string path, std::uint64_t bytes)
       : FSWritableFileOwnerWrapper(std::move(file)),
-        disk_(disk),
+        faults_(faults),
         ledger_(ledger),
         path_(std::move(path)),
         bytes_(bytes) {}
@@ -55,13 +41,13 @@ class File final : public rocksdb::FSWritableFileOwnerWrapper {
   }
 
   IOStatus Append(const Slice& data, const IOOptions& options, IODebugContext* context) override {
-    if (IOStatus status = disk_.before_write(data.size(), false); !status.ok()) return status;
+    if (IOStatus status = before_write(faults_, data.size(), false); !status.ok()) return status;
     return appended(data, target()->Append(data, options, context));
   }
   IOStatus Append(const Slice& data, const IOOptions& options,
                   const rocksdb::DataVerificationInfo& verification,
                   IODebugContext* context) override {
-    if (IOStatus status = disk_.before_write(data.size(), false); !status.ok()) return status;
+    if (IOStatus status = before_write(faults_, data.size(), false); !status.ok()) return status;
     return appended(data, target()->Append(data, options, verification, context));
   }
   IOStatus Sync(const IOOptions& options, IODebugContext* context) override {
@@ -80,7 +66,7 @@ class File final : public rocksdb::FSWritableFileOwnerWrapper {
   // Another thread may append during the sync, which then covers only the earlier bytes.
   template <typename Call>
   IOStatus sync(Call call) {
-    if (IOStatus status = disk_.before_write(0, true); !status.ok()) return status;
+    if (IOStatus status = before_write(faults_, 0, true); !status.ok()) return status;
     const std::uint64_t bytes = bytes_;
     if (IOStatus status = call(); !status.ok()) return status;
     ledger_.set_synced(path_, bytes);
@@ -88,7 +74,7 @@ class File final : public rocksdb::FSWritableFileOwnerWrapper {
     return IOStatus::OK();
   }
 
-  Disk& disk_;
+  Switchboard& faults_;
   SyncLedger& ledger_;
   const std::string path_;
   std::atomic<std::uint64_t> bytes_;
@@ -98,14 +84,14 @@ class File final : public rocksdb::FSWritableFileOwnerWrapper {
 class Files final : public rocksdb::FileSystemWrapper {
  public:
   Files(Switchboard& switchboard, SyncLedger& ledger)
-      : FileSystemWrapper(rocksdb::FileSystem::Default()), disk_(switchboard), ledger_(ledger) {}
+      : FileSystemWrapper(rocksdb::FileSystem::Default()), faults_(switchboard), ledger_(ledger) {}
 
   const char* Name() const override { return "FaultyDisk"; }
 
   IOStatus NewWritableFile(const std::string& path, const FileOptions& options,
                            std::unique_ptr<FSWritableFile>* result,
                            IODebugContext* context) override {
-    if (IOStatus status = disk_.before_write(0, false); !status.ok()) return status;
+    if (IOStatus status = before_write(faults_, 0, false); !status.ok()) return status;
     const IOStatus status = target()->NewWritableFile(path, options, result, context);
     if (!status.ok()) return status;
     ledger_.forget(path);
@@ -114,7 +100,7 @@ class Files final : public rocksdb::FileSystemWrapper {
   IOStatus ReopenWritableFile(const std::string& path, const FileOptions& options,
                               std::unique_ptr<FSWritableFile>* result,
                               IODebugContext* context) override {
-    if (IOStatus status = disk_.before_write(0, false); !status.ok()) return status;
+    if (IOStatus status = before_write(faults_, 0, false); !status.ok()) return status;
     IOStatus status = target()->ReopenWritableFile(path, options, result, context);
     std::uint64_t bytes = 0;
     if (status.ok()) status = target()->GetFileSize(path, options.io_options, &bytes, context);
@@ -141,11 +127,11 @@ class Files final : public rocksdb::FileSystemWrapper {
   }
   IOStatus wrap(const std::string& path, std::uint64_t bytes,
                 std::unique_ptr<FSWritableFile>& file) {
-    file = std::make_unique<File>(std::move(file), disk_, ledger_, path, bytes);
+    file = std::make_unique<File>(std::move(file), faults_, ledger_, path, bytes);
     return track(path, bytes);
   }
 
-  Disk disk_;
+  Switchboard& faults_;
   SyncLedger& ledger_;
 };
 

@@ -9,6 +9,7 @@
 #include "node/base/boottime.h"
 #include "node/base/log.h"
 #include "node/faults/hypervisor_faults.h"
+#include "node/hypervisor/hypervisor.h"
 
 namespace failsim::node {
 namespace {
@@ -28,20 +29,16 @@ NodeFaults::NodeFaults(boost::asio::io_context& io, Switchboard& switchboard, Fa
       hypervisor_faults_(hypervisor_faults(config_.self, switchboard)) {}
 
 FaultDesk::Outside NodeFaults::outside_of_desk() {
-  FaultDesk::Outside outside;
-  outside.ask = config_.ask;
-  outside.call_after = config_.call_after;
+  FaultDesk::Outside outside = config_.desk;
   outside.changed = [this] { faults_changed(); };
-  outside.observations = config_.observations;
-  outside.note_action = config_.note_action;
-  outside.files = config_.files;
   return outside;
 }
 
 FailpointsOutside NodeFaults::outside_of_points() {
   FailpointsOutside outside;
   outside.fired = [this, noted = std::set<std::uint64_t>()](std::uint64_t fault) mutable {
-    if (noted.insert(fault).second) config_.note_action(fault_note(incident::ActionNote::What::kFired, fault, config_.self));
+    if (noted.insert(fault).second)
+      config_.desk.note_action(fault_note(incident::ActionNote::What::kFired, fault, config_.self));
   };
   outside.reset = [this](NodeId from, NodeId to) { links_->reset(from, to); };
   outside.isolate = [this](Duration duration) { isolate(duration); };
@@ -127,7 +124,7 @@ void NodeFaults::cancel_migration(const std::string& vm) {
                      std::to_string(config_.incarnation));
   request.set_sequence(++cancels_);
   request.mutable_cancel_migration()->set_vm(vm);
-  config_.ask(std::move(request), [](const pb::Reply& reply) {
+  config_.desk.ask(std::move(request), [](const pb::Reply& reply) {
     if (reply.code() != 0) log(Level::kInfo, "failpoint: cancel: " + reply.message());
   });
 }

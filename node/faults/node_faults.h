@@ -25,14 +25,13 @@
 #include "node/faults/switchboard.h"
 #include "node/http/server.h"
 #include "node/hypervisor/fault_seam.h"
-#include "node/hypervisor/hypervisor.h"
-#include "node/incident/action_log.h"
 #include "node/loop/member_loop.h"
 #include "node/loop/step_points.h"
 #include "storage/failpoint_board.h"
-#include "storage/observations.h"
 
 namespace failsim::node {
+
+struct HypervisorConfig;  // node/hypervisor/hypervisor.h
 
 // Returns true for the requests that a node serves even while a fault cuts off its clients.
 // The dashboard heals a fault by running a command, which is a client of the whole cluster.
@@ -46,13 +45,9 @@ class NodeFaults {
     NodeId self = kNoNode;
     Incarnation incarnation = 0;
     pb::Bootstrap bootstrap;
-    ObservationLog* observations = nullptr;  // null: nobody watches
-    std::function<void(const incident::ActionNote&)> note_action = [](const incident::ActionNote&) {};
-    std::function<void(pb::Request, std::function<void(pb::Reply)>)> ask;
-    std::function<void(Duration, std::function<void()>)> call_after;
+    FaultDesk::Outside desk;  // NodeFaults sets its `changed`.
     std::function<void(std::uint64_t bytes)> set_memory_pressure;
     std::function<void(std::vector<FaultInForce>)> tell_keepers = [](const auto&) {};
-    std::optional<FaultFiles> files;
   };
 
   // It outlives whatever it has entered; what it is given here outlives it.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <numeric>
 #include <optional>
@@ -133,19 +134,16 @@ std::shared_ptr<const ClusterState> Runtime::snapshot() {
 std::unique_ptr<NodeFaults> Runtime::node_faults() {
   if (config_.faults == nullptr) return nullptr;
   NodeFaults::Config config;
-  config.note_action = [journal = ActionJournal(directory_above(config_.directory))](const incident::ActionNote& note) {
+  config.desk.note_action = [journal = ActionJournal(directory_above(config_.directory))](
+                                const incident::ActionNote& note) {
     if (const auto error = journal.append(note)) log(Level::kError, error->message);
   };
   config.self = self_;
   config.incarnation = config_.incarnation;
   config.bootstrap = addresses_;
-  config.observations = start_->observations();
-  config.ask = [this](pb::Request request, std::function<void(pb::Reply)> answer) {
-    ask(std::move(request), std::move(answer));
-  };
-  config.call_after = [this](Duration delay, std::function<void()> call) {
-    call_after(delay, std::move(call));
-  };
+  config.desk.observations = start_->observations();
+  config.desk.ask = std::bind_front(&Runtime::ask, this);
+  config.desk.call_after = std::bind_front(&Runtime::call_after, this);
   config.set_memory_pressure = [this](std::uint64_t bytes) {
     hypervisor_->set_memory_pressure(bytes);
   };
@@ -153,8 +151,8 @@ std::unique_ptr<NodeFaults> Runtime::node_faults() {
     guest_feed_->set_faults(std::move(faults));
   };
   const FaultFiles files(directory_above(config_.directory), ::getppid());
-  if (files.exist()) config.files = files;
-  if (config.observations != nullptr) {
+  if (files.exist()) config.desk.files = files;
+  if (config.desk.observations != nullptr) {
     config_.faults->set_strike_listener([directory = config_.directory](std::uint64_t fault) {
       const auto error = write_file_atomically(directory + "/" + strike_mark(fault), "");
       if (error) log(Level::kError, error->message);
@@ -182,9 +180,7 @@ MemberLoop::Outside Runtime::outside() {
     if (member().leader() != kNoNode) quorum_events_.has_quorum();
   };
   outside.member_failed = [this](const std::string& reason) { member_failed(reason); };
-  outside.call_after = [this](Duration delay, std::function<void()> call) {
-    call_after(delay, std::move(call));
-  };
+  outside.call_after = std::bind_front(&Runtime::call_after, this);
   if (faults_ != nullptr) faults_->enter(outside);
   return outside;
 }
@@ -226,9 +222,7 @@ LiveQueries::Config Runtime::live_config() {
     return reply;
   };
   config.send = [this](const pb::PeerMessage& message) { send(message); };
-  config.call_after = [this](Duration delay, std::function<void()> call) {
-    call_after(delay, std::move(call));
-  };
+  config.call_after = std::bind_front(&Runtime::call_after, this);
   return config;
 }
 

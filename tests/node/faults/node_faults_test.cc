@@ -14,6 +14,7 @@
 #include "cluster/member.h"
 #include "cluster/wire/frame.h"
 #include "node/base/boottime.h"
+#include "node/hypervisor/hypervisor.h"
 #include "tests/node/transport/loopback_nodes.h"
 #include "tests/temporary_directory.h"
 
@@ -28,10 +29,10 @@ class NodeFaultsTest : public testing::Test {
     config.self = 1;
     config.incarnation = 7;
     config.bootstrap = bootstrap;
-    config.ask = [this](pb::Request request, std::function<void(pb::Reply)>) {
+    config.desk.ask = [this](pb::Request request, std::function<void(pb::Reply)>) {
       asked.push_back(std::move(request));
     };
-    config.call_after = [](Duration, std::function<void()>) {};
+    config.desk.call_after = [](Duration, std::function<void()>) {};
     config.set_memory_pressure = [this](std::uint64_t bytes) { pressure_bytes = bytes; };
     faults = std::make_unique<NodeFaults>(io, switchboard, *board, std::move(config));
     faults->enter(loop);
