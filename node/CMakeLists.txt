@@ -4,9 +4,7 @@ add_library(asio STATIC base/asio.cc)
 target_link_libraries(asio PUBLIC Boost::headers OpenSSL::SSL Threads::Threads project_options)
 
 foreach(part power model incident journal guard hypervisor volume)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-    add_subdirectory(${part})
-  endif()
+  add_subdirectory(${part})
 endforeach()
 
 # The simulation and the clients collect evidence, and do not need the account.
@@ -97,10 +95,8 @@ add_library(node_lib STATIC
   transport/outgoing_link.cc
   transport/peer_links.cc)
 target_link_libraries(node_lib
-  PUBLIC cluster storage guard power incident action_journal record_journal http_routes openapi asio Boost::json Threads::Threads project_options)
-if(TARGET hypervisor)
-  target_link_libraries(node_lib PUBLIC hypervisor)
-endif()
+  PUBLIC cluster storage guard power incident action_journal record_journal http_routes openapi asio Boost::json Threads::Threads project_options
+    hypervisor)
 
 add_subdirectory(faults)
 add_subdirectory(http)
@@ -113,8 +109,6 @@ if(SANITIZE MATCHES "undefined")
     PROPERTIES COMPILE_OPTIONS "-fno-sanitize=undefined")
 endif()
 
-if(TARGET volume_lib AND TARGET hypervisor)
-  add_executable(failsim-node main.cc volume/volume_main.cc)
-  target_link_libraries(failsim-node
-    PRIVATE allocator conversion node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)
-endif()
+add_executable(failsim-node main.cc volume/volume_main.cc)
+target_link_libraries(failsim-node
+  PRIVATE allocator conversion node_lib volume_lib CLI11::CLI11 RocksDB::rocksdb-shared)

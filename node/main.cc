@@ -1,4 +1,5 @@
 // failsim-node: one node of a cluster, the formatting of its store, and the shared volume.
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -61,22 +62,16 @@ struct ReplaceOptions {
 };
 
 struct RunOptions {
-  std::string directory;
+  RuntimeConfig config;  // It has the options that need no further work.
   std::string token_file;
-  std::string subnet;
   std::string volume;
   std::optional<std::uint32_t> instance;
   bool record = false;
   std::uint64_t record_limit_bytes = kDefaultRecordLimitBytes;
   bool faults = false;
-  int api_socket = -1;
   std::string listen;
   bool forces_quorum = false;
-  bool prevents_quorum = false;
-  bool campaigns = false;
   bool leaves_service_stopped = false;
-  bool waits_for_others = false;
-  bool is_intercepted = false;
   std::string backup_file;
 };
 
@@ -90,13 +85,6 @@ std::string store_path(const std::string& directory) {
   return directory + "/db";
 }
 
-const pb::Bootstrap::Node* find_node(const pb::Bootstrap& bootstrap, NodeId id) {
-  for (const auto& node : bootstrap.nodes()) {
-    if (node.id() == id) return &node;
-  }
-  return nullptr;
-}
-
 // A witness that is formatted anew is another voter.
 StoreId store_of_witness() {
   std::random_device device;
@@ -108,7 +96,8 @@ int format(const FormatOptions& options) {
   if (!bootstrap) return refuse(bootstrap.error());
   const bool may_be_added =
       options.is_added && options.node != kNoNode && options.node <= kLastMember;
-  if (find_node(bootstrap.value(), options.node) == nullptr && !may_be_added) {
+  const auto& nodes = bootstrap.value().nodes();
+  if (std::ranges::count(nodes, options.node, &pb::Bootstrap::Node::id) == 0 && !may_be_added) {
     return refuse({Code::kNodeNotFound,
                    "The bootstrap file " + options.bootstrap_file + " has no node " +
                        std::to_string(options.node) + ".",
@@ -201,9 +190,7 @@ std::optional<Error> wrong_store(const std::string& directory, const StoreIdenti
 
 int run(const RunOptions& options) {
   defer_leaving();
-  RuntimeConfig config;
-  config.directory = options.directory;
-  config.subnet = options.subnet;
+  RuntimeConfig config = options.config;
   const std::optional<Endpoint> volume = parse_endpoint(options.volume);
   if (!volume) {
     return refuse({Code::kInvalidParameter,
@@ -215,7 +202,7 @@ int run(const RunOptions& options) {
   auto token = read_token(options.token_file);
   if (!token) return refuse(token.error());
   config.token = token.take();
-  auto secret = open_secret(directory_above(options.directory));
+  auto secret = open_secret(directory_above(config.directory));
   if (!secret) return refuse(secret.error());
   config.secret = secret.take();
   if (!options.listen.empty()) {
@@ -225,17 +212,17 @@ int run(const RunOptions& options) {
                      "The address '" + options.listen + "' is not ADDRESS:PORT.",
                      "Give for example --listen 0.0.0.0:7443."});
     }
-    auto certificate = open_certificate(directory_above(options.directory));
+    auto certificate = open_certificate(directory_above(config.directory));
     if (!certificate) return refuse(certificate.error());
     config.outside = *outside;
     config.tls = certificate.take();
   }
-  if (!std::filesystem::is_directory(options.directory)) {
+  if (!std::filesystem::is_directory(config.directory)) {
     return refuse(
-        {Code::kNotFound, "There is no node directory " + options.directory + ".",
+        {Code::kNotFound, "There is no node directory " + config.directory + ".",
          "Create a cluster database there with 'failsim-node format', or check the path."});
   }
-  auto lock = lock_directory(options.directory, "a node");
+  auto lock = lock_directory(config.directory, "a node");
   if (!lock) return refuse(lock.error());
   std::optional<Switchboard> switchboard;
   std::unique_ptr<FailpointBoard> failpoints;
@@ -245,23 +232,23 @@ int run(const RunOptions& options) {
   if (options.faults) {
     switchboard.emplace(true_boottime_now, std::random_device()());
     switchboard->spare_this_thread();
-    auto created = SyncLedger::create(store_path(options.directory));
+    auto created = SyncLedger::create(store_path(config.directory));
     if (!created) return refuse(created.error());
     ledger = created.take();
     disk = faulty_disk(*switchboard, *ledger);
     store_options.env = disk.get();
     config.faults = &*switchboard;
-    auto board = FailpointBoard::open(directory_above(options.directory));
+    auto board = FailpointBoard::open(directory_above(config.directory));
     if (!board) return refuse(board.error());
     failpoints = board.take();
     config.failpoints = failpoints.get();
   }
   const std::uint32_t instance = options.instance ? *options.instance : std::random_device()();
   store_options.instance = instance;
-  auto opened = RocksStore::open(store_path(options.directory), store_options);
+  auto opened = RocksStore::open(store_path(config.directory), store_options);
   if (!opened) return refuse(opened.error());
   const std::unique_ptr<RocksStore> store = opened.take();
-  if (auto error = wrong_store(options.directory, store->identity())) return refuse(*error);
+  if (auto error = wrong_store(config.directory, store->identity())) return refuse(*error);
   auto found = store->recover();
   if (!found) return refuse(found.error());
   Recovered recovered = found.take();
@@ -269,12 +256,8 @@ int run(const RunOptions& options) {
     const auto error = force_quorum_on(config, *store, recovered, options.backup_file);
     if (error) return refuse(*error);
   }
-  config.prevents_quorum = options.prevents_quorum;
-  config.campaigns = options.campaigns;
   config.starts_service = !options.leaves_service_stopped;
   config.count_start = std::bind_front(&RocksStore::count_start, store.get());
-  config.waits_for_others = options.waits_for_others;
-  config.is_intercepted = options.is_intercepted;
   if (switchboard) {
     std::vector<NodeId> nodes;
     for (const auto& node : store->identity().bootstrap.nodes()) nodes.push_back(node.id());
@@ -283,7 +266,6 @@ int run(const RunOptions& options) {
   }
   const StoreIdentity& identity = store->identity();
   config.incarnation = make_incarnation(*generation_of_owner(identity), identity.starts, instance);
-  config.api_socket = options.api_socket;
   if (options.record) config.record_limit_bytes = options.record_limit_bytes;
   const auto exit_code = run_node(config, *store, recovered);
   return exit_code ? exit_code.value() : refuse(exit_code.error());
@@ -340,14 +322,14 @@ int main_of(int argc, char** argv) {
 
   RunOptions run_options;
   CLI::App* const run_verb = app.add_subcommand("run", "Run a node in the foreground");
-  run_verb->add_option("--dir", run_options.directory, "Directory of the node")->required();
+  run_verb->add_option("--dir", run_options.config.directory, "Directory of the node")->required();
   run_verb
       ->add_option("--token-file", run_options.token_file,
                    "File that contains the token of the HTTP API")
       ->required();
   run_verb->add_option("--volume", run_options.volume, "ADDRESS:PORT of the shared volume")
       ->required();
-  run_verb->add_option("--subnet", run_options.subnet,
+  run_verb->add_option("--subnet", run_options.config.subnet,
                        "The cluster's subnet (127.X.Y), if it has changed since formatting");
   run_verb->add_option("--instance", run_options.instance,
                        "Instance number of this process, used to report its exit");
@@ -362,7 +344,7 @@ int main_of(int argc, char** argv) {
       "--force-quorum", run_options.forces_quorum,
       "Force quorum: this node's copy of the cluster database becomes authoritative");
   run_verb
-      ->add_flag("--prevent-quorum", run_options.prevents_quorum,
+      ->add_flag("--prevent-quorum", run_options.config.prevents_quorum,
                  "Prevent quorum: join a running cluster, but never form one")
       ->excludes(forced);
   run_verb
@@ -370,18 +352,18 @@ int main_of(int argc, char** argv) {
                    "Force quorum with this backup instead of the node's own database")
       ->needs(forced);
   run_verb
-      ->add_flag("--campaign", run_options.campaigns,
+      ->add_flag("--campaign", run_options.config.campaigns,
                  "Start an election at once; only when all nodes start together")
       ->excludes("--record");
-  run_verb->add_flag("--wait-for-others", run_options.waits_for_others,
+  run_verb->add_flag("--wait-for-others", run_options.config.waits_for_others,
                      "Load the database, then stop until the signal SIGCONT arrives");
   run_verb->add_flag("--no-service", run_options.leaves_service_stopped,
                      "Leave the Cluster service stopped until the supervisor starts it");
-  run_verb->add_flag("--intercept", run_options.is_intercepted,
+  run_verb->add_flag("--intercept", run_options.config.is_intercepted,
                      "Show every request to a fault sweep before and after serving it");
   run_verb->add_flag("--faults", run_options.faults, "Allow fault injection into this process");
   run_verb
-      ->add_option("--api-socket", run_options.api_socket,
+      ->add_option("--api-socket", run_options.config.api_socket,
                    "Descriptor of an inherited socket that listens for the HTTP interface")
       ->check(CLI::NonNegativeNumber);
 

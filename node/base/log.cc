@@ -1,5 +1,6 @@
 #include "node/base/log.h"
 
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <filesystem>
@@ -21,18 +22,6 @@ constexpr std::uint32_t kEverything = 3;
 
 std::atomic<std::uint32_t> log_level = kEverything;
 std::atomic<std::uint64_t> log_size_bytes = std::numeric_limits<std::uint64_t>::max();
-
-std::string_view name(Level level) {
-  switch (level) {
-    case Level::kInfo:
-      return " info  ";
-    case Level::kWarning:
-      return " warn  ";
-    case Level::kError:
-      return " error ";
-  }
-  return " ?     ";
-}
 
 void write_line(Level level, std::string_view text) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -63,7 +52,9 @@ void cut_if_full() {
 }  // namespace
 
 std::string log_line(std::int64_t unix_time_ns, Level level, std::string_view text) {
-  return rfc3339_utc(unix_time_ns).append(name(level)) + as_one_line(text) + '\n';
+  constexpr std::array kLevelNames = {" info  ", " warn  ", " error "};
+  return rfc3339_utc(unix_time_ns) + kLevelNames.at(static_cast<std::size_t>(level)) +
+         as_one_line(text) + '\n';
 }
 
 void log(Level level, std::string_view text) {

@@ -11,6 +11,8 @@
 #include <google/protobuf/util/json_util.h>
 #include <unistd.h>
 
+#include "storage/posix_file.h"
+
 namespace failsim::node {
 namespace {
 
@@ -27,25 +29,6 @@ Result<std::string> read_file(const std::string& what, const std::string& path,
   std::string content{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
   if (file.bad()) return unusable(what, path, "it cannot be read", next);
   return content;
-}
-
-// The whole text to a new file, on disk before it returns; the errno of a failure, else 0.
-int write_whole(const std::string& path, const std::string& content) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-  if (file < 0) return errno;
-  std::size_t done = 0;
-  int failure = 0;
-  while (failure == 0 && done < content.size()) {
-    const auto written = ::write(file, content.data() + done, content.size() - done);
-    if (written >= 0) {
-      done += static_cast<std::size_t>(written);
-    } else if (errno != EINTR) {
-      failure = errno;
-    }
-  }
-  if (failure == 0 && ::fsync(file) != 0) failure = errno;
-  if (::close(file) != 0 && failure == 0) failure = errno;
-  return failure;
 }
 
 }  // namespace
@@ -75,9 +58,11 @@ Result<pb::Bootstrap> read_bootstrap(const std::string& path) {
 
 std::optional<Error> write_file_atomically(const std::string& path, const std::string& content) {
   const std::string draft = path + ".new";
-  int failure = write_whole(draft, content);
-  if (failure == 0 && ::rename(draft.c_str(), path.c_str()) != 0) failure = errno;
-  if (failure == 0) return std::nullopt;
+  const FileDescriptor file(::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
+  const bool is_written =
+      file.valid() && !append_all(file, draft, content) && ::fsync(file.get()) == 0;
+  if (is_written && ::rename(draft.c_str(), path.c_str()) == 0) return std::nullopt;
+  const int failure = errno;
   ::unlink(draft.c_str());
   return Error{Code::kWriteFault,
                "The file " + path + " cannot be written: " + std::strerror(failure) + ".",

@@ -26,13 +26,10 @@ std::int64_t wall_time_origin() {
 
 MemberConfig member_config(const StoreIdentity& identity, Incarnation incarnation,
                            bool prevents_quorum, Incarnation boot_incarnation) {
-  MemberConfig config;
+  MemberConfig config = member_of(identity);
   config.boot_incarnation = boot_incarnation;
   config.prevents_quorum = prevents_quorum;
-  config.self = identity.node;
-  config.store_id = identity.store_id;
   config.incarnation = incarnation;
-  config.bootstrap = identity.bootstrap;
   config.random_seed = random_number();
   config.wall_time_origin_ns = wall_time_origin();
   return config;
