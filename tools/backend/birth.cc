@@ -63,22 +63,19 @@ pb::Bootstrap::Property parse_property(const std::string& text) {
     fail_usage("--set \"" + shortened(text) + "\" is not NAME=VALUE.",
                "Write it like --set SameSubnetDelay=250.");
   }
-  const Result<const PropertySpec*> spec = lookup(ObjectKind::kCluster, text.substr(0, equals));
-  if (!spec) fail(spec.error());
-  const Result<Value> value = parse(*spec.value(), text.substr(equals + 1));
+  const PropertySpec& spec = *must(lookup(ObjectKind::kCluster, text.substr(0, equals)));
+  const Result<Value> value = parse(spec, text.substr(equals + 1));
   if (!value) throw Failure{value.error(), kExitUsage};
-  if (const std::optional<Error> refused = check_client_write(*spec.value(), value.value())) {
+  if (const std::optional<Error> refused = check_client_write(spec, value.value())) {
     throw Failure{*refused, kExitUsage};
   }
-  if (spec.value()->name == kDisksJson) {
+  if (spec.name == kDisksJson) {
     const Result<std::vector<pb::Disk>> disks = read_disks_json(value.value().text());
     if (!disks) throw Failure{disks.error(), kExitUsage};
   }
-  const Result<std::string> bytes = encode_value(value.value());
-  if (!bytes) fail(bytes.error());
   pb::Bootstrap::Property property;
-  property.set_name(std::string(spec.value()->name));
-  property.set_value(bytes.value());
+  property.set_name(std::string(spec.name));
+  property.set_value(must(encode_value(value.value())));
   return property;
 }
 

@@ -107,10 +107,9 @@ const Child& Children::start_node(std::uint32_t node, Start how, bool waits) {
     command.insert(command.end(), {"--listen", outside_of(*outside_, node).text()});
   }
   if (network_ == nullptr) return start(std::move(child), command);
-  const Result<FileDescriptor> listener = listen_on(description_.node_address(node), kApiPort);
-  if (!listener) fail(listener.error());
+  const FileDescriptor listener = must(listen_on(description_.node_address(node), kApiPort));
   command.insert(command.end(), {"--api-socket", std::to_string(kInheritedListener)});
-  return start(std::move(child), command, listener.value().get());
+  return start(std::move(child), command, listener.get());
 }
 
 const Child& Children::start_gateway(const node::Endpoint& at, std::uint64_t sandbox_memory) {

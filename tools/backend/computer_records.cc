@@ -16,9 +16,8 @@ ComputerRecords read_computer_records(const ClusterDirectory& directory) {
   node::RecordJournal journal(directory.path());
   ComputerRecords all;
   for (const NodeId node : directory.nodes()) {
-    const Result<records::RecordSet> set = journal.read(node);
-    if (!set) fail(set.error());
-    if (set.value().revision() != records::RecordSet().revision()) all[node] = set.value();
+    const records::RecordSet set = must(journal.read(node));
+    if (set.revision() != records::RecordSet().revision()) all[node] = set;
   }
   return all;
 }
@@ -35,9 +34,7 @@ void replace_computer_records(const ClusterDirectory& directory, const ComputerR
 }
 
 bool remove_computer_records(const ClusterDirectory& directory, NodeId node) {
-  const Result<bool> removed = node::RecordJournal(directory.path()).remove(node);
-  if (!removed) fail(removed.error());
-  return removed.value();
+  return must(node::RecordJournal(directory.path()).remove(node));
 }
 
 void add_backup_rows(Recovered& backup, const ComputerRecords& all) {

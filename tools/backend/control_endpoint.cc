@@ -101,12 +101,10 @@ class ControlEndpoint::Server {
     config.port = kApiPort;
     config.token = directory_.token();
     config.secret = directory_.secret();
-    auto opened = node::HttpServer::open(
+    http_ = must(node::HttpServer::open(
         *io_, config,
         node::with_control_routes(std::bind_front(&Server::handle, this),
-                                  std::bind_front(&Server::perform, this), may_break_));
-    if (!opened) fail(opened.error());
-    http_ = opened.take();
+                                  std::bind_front(&Server::perform, this), may_break_)));
     thread_ = std::jthread([this] { run(); });
   }
   // A worker may wait for the cluster that has just ended, so it is not joined. The process then

@@ -139,9 +139,7 @@ Perform incidents_route(ControlRequest& request) {
 Perform migration_account_route(ControlRequest& request) {
   return [vm = request.name](Client& client) {
     const incident::Evidence evidence = cluster_evidence(client.directory());
-    const auto account = incident::migration_account_of(evidence, vm);
-    if (!account) fail(account.error());
-    return incident::to_json(account.value());
+    return incident::to_json(must(incident::migration_account_of(evidence, vm)));
   };
 }
 

@@ -34,11 +34,9 @@ void write_saved_states(const ClusterDirectory& directory, const ClusterState& s
   }
   const std::vector<pb::VolumeRequest> requests = saved_state_writes(state);
   if (requests.empty()) return;
-  const Result<std::unique_ptr<VolumeFiles>> files = VolumeFiles::open(directory.volume().string());
-  if (!files) fail(files.error());
-  const Result<std::unique_ptr<Volume>> volume = Volume::open(*files.value());
-  if (!volume) fail(volume.error());
-  for (const pb::VolumeReply& reply : volume.value()->handle_batch(requests)) {
+  const std::unique_ptr<VolumeFiles> files = must(VolumeFiles::open(directory.volume().string()));
+  const std::unique_ptr<Volume> volume = must(Volume::open(*files));
+  for (const pb::VolumeReply& reply : volume->handle_batch(requests)) {
     if (reply.code() != 0) fail(static_cast<Code>(reply.code()), reply.message(), "");
   }
 }

@@ -21,15 +21,13 @@ bool run_conversion(const ClusterDirectory& directory, const fs::path& stores,
                                    std::to_string(bootstrap_in(directory).cluster_id())});
   for (const NodeId node : started)
     options.insert(options.end(), {"--started", std::to_string(node)});
-  const Result<Finished> finished = run_and_capture(options);
-  if (!finished) fail(finished.error());
-  const std::optional<json::object> answer = parse_object(finished.value().printed);
+  const Finished finished = must(run_and_capture(options));
+  const std::optional<json::object> answer = parse_object(finished.printed);
   if (!answer) {
-    fail(Code::kWriteFault,
-         "The check of the cluster databases ended early. " + finished.value().printed,
+    fail(Code::kWriteFault, "The check of the cluster databases ended early. " + finished.printed,
          "Try again.");
   }
-  if (!finished.value().has_succeeded) fail(error_from_json(*answer));
+  if (!finished.has_succeeded) fail(error_from_json(*answer));
   return answer->at("is_converted").as_bool();
 }
 

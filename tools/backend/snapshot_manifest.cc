@@ -27,10 +27,9 @@ void require_in_snapshot(const fs::path& snapshot, const fs::path& name) {
 }
 
 json::value size_and_checksum(const fs::path& path) {
-  const auto file = MappedFile::open(path.string());
-  if (!file) fail(file.error());
-  if (file.value() == nullptr) fail(Code::kNotFound, path.string() + " has disappeared.", "");
-  const std::string_view bytes = file.value()->bytes();
+  const auto file = must(MappedFile::open(path.string()));
+  if (file == nullptr) fail(Code::kNotFound, path.string() + " has disappeared.", "");
+  const std::string_view bytes = file->bytes();
   return json::object{{"bytes", bytes.size()}, {"crc32c", raft::crc32c(0, bytes)}};
 }
 

@@ -31,6 +31,13 @@ struct Failure {
 // Throws when errno tells why `what` could not be done.
 [[noreturn]] void fail_errno(const std::string& what, std::string next);
 
+// Returns the value, or throws the error as a Failure.
+template <typename T>
+T must(Result<T> result) {
+  if (!result) fail(result.error());
+  return result.take();
+}
+
 // What an exception that nobody expected comes to (exit 70).
 Failure unexpected(const std::string& what);
 

@@ -129,9 +129,7 @@ Result<Finished> run_and_capture(const std::vector<std::string>& command, Place 
 
 void run_to_end(const std::vector<std::string>& command, const std::string& what,
                 const std::string& next) {
-  Result<Finished> finished = run_and_capture(command);
-  if (!finished) fail(finished.error());
-  auto [has_succeeded, printed] = finished.take();
+  auto [has_succeeded, printed] = must(run_and_capture(command));
   if (has_succeeded) return;
   while (!printed.empty() && printed.back() == '\n') printed.pop_back();
   fail(Code::kWriteFault, what + " failed: " + (printed.empty() ? command.front() : printed), next);

@@ -27,6 +27,7 @@ namespace failsim::control {
 
 using cli::fail;
 using cli::Failure;
+using cli::must;
 
 // One run of a computer, from its boot to its end.
 struct Process {

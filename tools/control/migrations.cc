@@ -49,9 +49,7 @@ InjectedFault inject_aimed(const fault::MigrationFault& fault, const ClusterName
                            const std::function<fault::MigrationNodes()>& nodes,
                            const std::function<InjectedFault(const fault::Order&)>& inject) {
   try {
-    const Result<fault::Order> order = fault.order(names, nodes());
-    if (!order) fail(order.error());
-    return inject(order.value());
+    return inject(must(fault.order(names, nodes())));
   } catch (const Failure& failure) {
     fail(fault.never_struck(failure.error.message));
   }
@@ -63,9 +61,7 @@ Task<AimedFault> aim_fault(Cluster& cluster, std::string vm, fault::MigrationFau
   // Any two nodes can stand in for those of the migration.
   std::vector<NodeId> nodes = cluster.members();
   std::erase_if(nodes, is_witness);
-  const auto order = fault.order(names, {nodes.front(), nodes.back(), nodes.front()});
-  if (!order) fail(order.error());
-  cluster.check_fault(order.value());
+  cluster.check_fault(must(fault.order(names, {nodes.front(), nodes.back(), nodes.front()})));
   if (!row.idle_state.empty())
     fail(fault.never_struck(vm + " is " + row.idle_state + ", so it cannot be live-migrated."));
   AimedFault aimed{vm, fault, row.job, nullptr, nullptr};

@@ -118,10 +118,7 @@ incident::Evidence evidence_of_nodes(const ClusterDirectory& directory,
 
 incident::Evidence evidence_of_simulation(const ClusterDirectory& directory) {
   const json::object answer = command_supervisor(directory, {{"command", "evidence"}});
-  Result<incident::Evidence> evidence =
-      incident::decode_evidence(std::string(answer.at(kRawContent).as_string()));
-  if (!evidence) fail(evidence.error());
-  return evidence.take();
+  return must(incident::decode_evidence(std::string(answer.at(kRawContent).as_string())));
 }
 
 void add_processes(incident::Evidence& evidence, const ClusterDirectory& directory) {

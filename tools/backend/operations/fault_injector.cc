@@ -98,12 +98,6 @@ std::pair<std::uint64_t, NodeId> part_key(const ActiveFault& fault) {
   return {fault.id, fault.node};
 }
 
-template <typename T>
-T must(Result<T> result) {
-  if (!result) fail(result.error());
-  return result.take();
-}
-
 // Both backends share these parts, because the supervisor takes the same commands on both.
 class SupervisedFaults : public control::Faults {
  public:

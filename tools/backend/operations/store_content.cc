@@ -28,9 +28,7 @@ StoreContent newest_store_content(const ClusterDirectory& directory, std::vector
   }
   const StoreContent* winner = elect_store(stores).winner;
   if (winner == nullptr) fail(problem);
-  Result<StoreContent> content = conversion::converted(*winner, stores);
-  if (!content) fail(content.error());
-  return content.take();
+  return must(conversion::converted(*winner, stores));
 }
 
 ClusterState newest_state(const ClusterDirectory& directory, std::vector<NodeId>* unread) {

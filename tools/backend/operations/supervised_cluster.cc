@@ -346,11 +346,11 @@ control::InjectedFault SupervisedCluster::inject(const fault::Order& order) {
 std::unique_ptr<control::Trap> SupervisedCluster::set_trap(const control::VmRow& vm,
                                                            const fault::MigrationFault& fault,
                                                            control::Trap::Inject inject) {
-  auto file = BreakpointFile::create(directory_.path().string(), vm.id, fault.breakpoint.value());
-  if (!file) fail(file.error());
+  auto file = must(BreakpointFile::create(directory_.path(), vm.id, fault.breakpoint.value()));
   if (!client_.description().is_virtual)
-    return std::make_unique<ProcessTrap>(*this, file.take(), std::move(inject));
-  return std::make_unique<VirtualClusterTrap>(directory_, file.take(), vm.id, fault, fault_names());
+    return std::make_unique<ProcessTrap>(*this, std::move(file), std::move(inject));
+  return std::make_unique<VirtualClusterTrap>(directory_, std::move(file), vm.id, fault,
+                                              fault_names());
 }
 
 }  // namespace failsim::cli

@@ -34,8 +34,7 @@ KeptFaults::KeptFaults(const ClusterDirectory& directory, ProcessOf process_of, 
 void KeptFaults::inject(std::uint64_t id, const control::FaultPart& part, const std::string& by) {
   if (healed_.contains(id))
     fail(Code::kOperationAborted, "The fault " + std::to_string(id) + " was healed.", "");
-  const auto reach = node::reach_of(part.order, part.node, directory_.members());
-  if (!reach) fail(reach.error());
+  must(node::reach_of(part.order, part.node, directory_.members()));
   const Time now = node::true_boottime_now();
   for (Entry known : active()) {
     if (known.fault.id != id || known.node != part.node) continue;
@@ -71,7 +70,8 @@ std::vector<control::ActiveFault> KeptFaults::heal(std::optional<std::uint64_t> 
 
 std::optional<Duration> KeptFaults::end_due() {
   std::optional<Duration> next;
-  for (const Entry& entry : read([this](NodeId node) { return !process_of_(node_name(node)); })) {
+  const auto lacks_process = [this](NodeId node) { return !process_of_(node_name(node)); };
+  for (const Entry& entry : must(files_.read(lacks_process))) {
     const Duration rest = as_active(entry).remaining;
     if (rest > 0 && !directory_.is_evicted(entry.node)) {
       next = std::min(rest, next.value_or(rest));
@@ -84,15 +84,8 @@ std::optional<Duration> KeptFaults::end_due() {
   return next;
 }
 
-std::vector<KeptFaults::Entry> KeptFaults::read(
-    const std::function<bool(NodeId)>& is_wanted) const {
-  Result<std::vector<Entry>> entries = files_.read(is_wanted);
-  if (!entries) fail(entries.error());
-  return entries.take();
-}
-
 std::vector<KeptFaults::Entry> KeptFaults::active() const {
-  std::vector<Entry> entries = read([](NodeId) { return true; });
+  std::vector<Entry> entries = must(files_.read([](NodeId) { return true; }));
   std::erase_if(entries, [](const Entry& entry) { return as_active(entry).remaining == 0; });
   return entries;
 }

@@ -31,7 +31,6 @@ class KeptFaults {
  private:
   using Entry = node::FaultFiles::Entry;
 
-  std::vector<Entry> read(const std::function<bool(NodeId)>& is_wanted) const;
   std::vector<Entry> active() const;
   void write(const Entry& entry) const;
   // Writes to the cluster's events and to the journal of actions.

@@ -35,13 +35,6 @@ bool is_point(const fault::Order& order) {
   return order.kind->effect == Effect::kArm;
 }
 
-// What stands on the board for it.
-fault::Order as_armed(const fault::Order& order) {
-  Result<fault::Order> armed = node::as_failpoint(order);
-  if (!armed) fail(armed.error());
-  return armed.take();
-}
-
 bool damages_store(const fault::Order& order) {
   const Effect effect = order.kind->effect;
   return effect == Effect::kTearStore || effect == Effect::kFlipBit ||
@@ -118,9 +111,7 @@ ProcessFaults::Clock::duration clock_duration(Duration duration) {
 
 json::object ProcessFaults::inject(std::uint64_t id, const std::string& order_line,
                                    const std::string& by) {
-  const Result<fault::Order> parsed = fault::parse_order(order_line);
-  if (!parsed) fail(parsed.error());
-  const fault::Order& order = parsed.value();
+  const fault::Order order = must(fault::parse_order(order_line));
   if (!order.kind->in_processes.by_launcher && !performs_on_packets(*order.kind)) {
     fail(Code::kInvalidState,
          "The supervisor does not support the fault " + std::string(order.kind->name) + ".",
@@ -235,7 +226,8 @@ void ProcessFaults::perform(Fault& fault) {
     return;
   }
   if (is_point(order)) {
-    if (const auto error = outside_.board->arm(fault.id, as_armed(order))) fail(*error);
+    if (const auto error = outside_.board->arm(fault.id, must(node::as_failpoint(order))))
+      fail(*error);
   }
   for (const Victim& victim : fault.victims) hit(order, victim.process);
 }

@@ -100,9 +100,7 @@ ProcessesBackend::ProcessesBackend(BackendHost& host)
 }
 
 void ProcessesBackend::open_network() {
-  Result<ClusterNetwork> network = ClusterNetwork::build(options_.description);
-  if (!network) fail(network.error());
-  network_ = network.take();
+  network_ = must(ClusterNetwork::build(options_.description));
   children_.move_to(*network_);
   host_.say(std::string("each process has a network of its own; this kernel has ") +
             (network_->skills().netem

@@ -42,9 +42,7 @@ std::vector<Recording> read_recordings(const ClusterDirectory& directory) {
   for (const fs::path& path : paths) {
     // Killed between making the file and writing to it: it took no step.
     if (fs::file_size(path) == 0) continue;
-    Result<Recording> recording = Recording::read(path.string());
-    if (!recording) fail(recording.error());
-    recordings.push_back(recording.take());
+    recordings.push_back(must(Recording::read(path.string())));
   }
   std::ranges::stable_sort(recordings, {}, [](const Recording& one) { return one.config().self; });
   return recordings;
