@@ -186,24 +186,6 @@ void check(const LaunchOptions& options) {
   if (const auto error = ClusterNetwork::try_out()) fail(*error);
 }
 
-SupervisorOptions supervision_of(const LaunchOptions& options, ClusterDescription description) {
-  SupervisorOptions supervisor{options.directory, std::move(description)};
-  supervisor.faults = options.faults;
-  supervisor.outside = options.outside;
-  supervisor.netns = options.netns;
-  supervisor.without = options.without;
-  supervisor.winrm = options.winrm;
-  supervisor.sandbox_memory = options.sandbox_memory;
-  supervisor.strict = options.strict;
-  supervisor.intercepts = options.intercepts;
-  supervisor.start_time_ns = options.birth.start_time_ns;
-  supervisor.ready_file = options.ready_file;
-  supervisor.awaits_import = options.birth.prepare != nullptr;
-  supervisor.make_backend = options.make_backend;
-  supervisor.serve_wait = options.serve_wait;
-  return supervisor;
-}
-
 void send_report(int channel, const json::object& report) {
   const std::string line = json::serialize(report) + "\n";
   // Nobody reads it when the caller was interrupted; the cluster goes on all the same.
@@ -233,7 +215,7 @@ void detach_streams(const ClusterDirectory& directory) {
   try {
     watchdog.announce_supervisor();
     detach_streams(options.directory);
-    SupervisorOptions supervisor = supervision_of(options, description);
+    SupervisorOptions supervisor{options, description};
     supervisor.on_ready = [&](const json::object& endpoints) {
       reported = true;
       send_report(channel, {{"ready", endpoints}});
@@ -325,10 +307,7 @@ int launch_in_foreground(const LaunchOptions& options, bool follow_logs,
   Watchdog watchdog(options);
   const DirectoryLock lock = watchdog.lock_directory();
   watchdog.announce_supervisor();
-  SupervisorOptions supervisor = supervision_of(options, prepare(options));
-  supervisor.follow_logs = follow_logs;
-  supervisor.on_ready = on_ready;
-  return supervise(std::move(supervisor));
+  return supervise({options, prepare(options), std::nullopt, follow_logs, on_ready});
 }
 
 bool take_down(const ClusterDirectory& directory) {

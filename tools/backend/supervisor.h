@@ -11,34 +11,20 @@
 #include <functional>
 #include <optional>
 
-#include "node/base/address.h"
 #include "tools/backend/backend.h"
-#include "tools/backend/client/directory.h"
-#include "tools/backend/control_operations.h"
+#include "tools/backend/launcher.h"
 
 namespace failsim::cli {
 
-struct SupervisorOptions {
-  ClusterDirectory directory;
+struct SupervisorOptions : LaunchOptions {
   ClusterDescription description;
-  bool faults = false;       // faults may be injected: here, and into the nodes
-  bool netns = false;        // each process in a network namespace of its own
-  std::optional<node::Endpoint> outside = std::nullopt;  // see LaunchOptions
-  std::vector<std::string> without = {};                 // likewise
-  std::optional<node::Endpoint> winrm = std::nullopt;    // likewise
-  std::uint64_t sandbox_memory = 0;                      // likewise
-  bool strict = false;                                   // likewise
-  fs::path ready_file = {};                              // likewise
-  bool intercepts = false;                               // likewise
-  MakeBackend make_backend = nullptr;                    // likewise
-  ServeWait serve_wait = nullptr;                        // likewise
-  std::optional<std::string> snapshot = std::nullopt;    // to restore before the start
+  std::optional<std::string> snapshot = std::nullopt;  // to restore before the start
   bool follow_logs = false;  // copy the nodes' lines to standard output
   // Called once, with the content of endpoints.json, when every node is Up, there is a leader, and
   // the gateway listens.
   std::function<void(const json::object&)> on_ready = nullptr;
-  bool awaits_import = false;  // The ready file appears only after the command "imported".
-  std::optional<std::int64_t> start_time_ns = std::nullopt;  // See CreationOptions.
+  // The ready file appears only after the command "imported".
+  bool awaits_import = birth.prepare != nullptr;
 
   // The virtual cluster of a fault sweep is in lockstep (tools/backend/virtual/lockstep.h).
   bool is_in_lockstep() const { return intercepts && description.is_virtual; }

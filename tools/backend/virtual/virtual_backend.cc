@@ -123,7 +123,7 @@ const ClusterImage* VirtualBackend::restored_image() const {
 std::int64_t VirtualBackend::first_wall_time() const {
   const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
   const ClusterImage* const image = restored_image();
-  return std::max(host_.options().start_time_ns.value_or(now.count()),
+  return std::max(host_.options().birth.start_time_ns.value_or(now.count()),
                   image == nullptr ? 0 : image->wall_time_ns);
 }
 
