@@ -20,7 +20,6 @@ add_library(launcher STATIC
   older_stores.cc
   owned_files.cc
   readiness.cc
-  readiness_watch.cc
   ready_file.cc
   script_programs.cc
   shutdown.cc

@@ -15,6 +15,7 @@
 namespace failsim::cli {
 namespace {
 
+constexpr std::chrono::milliseconds kReadyLimit{60'000};
 constexpr std::chrono::milliseconds kPause{20};
 constexpr std::chrono::milliseconds kAttemptLimit{2000};
 // Where some were left out there may be no quorum: that is for the administrator to mend.
@@ -103,9 +104,8 @@ bool accepts_connections(const std::string& address, std::uint16_t port) {
 
 std::optional<Error> wait_until_ready(const ClusterDirectory& directory,
                                       const ClusterDescription& description,
-                                      const node::Secret& secret, std::chrono::milliseconds limit,
-                                      const std::stop_token& stop) {
-  const auto deadline = std::chrono::steady_clock::now() + limit;
+                                      const node::Secret& secret, const std::stop_token& stop) {
+  const auto deadline = std::chrono::steady_clock::now() + kReadyLimit;
   const auto deadline_of_a_part = std::chrono::steady_clock::now() + kLeaderLimitOfAPart;
   std::mutex mutex;
   std::condition_variable_any stopped;
@@ -123,8 +123,8 @@ std::optional<Error> wait_until_ready(const ClusterDirectory& directory,
   }
   return Error{Code::kTimeout,
                "The cluster did not become ready within " +
-                   show_duration_ms(static_cast<std::uint64_t>(limit.count())) + ": " + missing +
-                   ".",
+                   show_duration_ms(static_cast<std::uint64_t>(kReadyLimit.count())) + ": " +
+                   missing + ".",
                "Read the reason with: failsim logs"};
 }
 

@@ -6,9 +6,11 @@
 #include <csignal>
 #include <ctime>
 #include <iostream>
+#include <thread>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/json/serialize.hpp>
 #include <poll.h>
 #include <sys/signalfd.h>
@@ -16,6 +18,7 @@
 #include <unistd.h>
 
 #include "node/journal/action_journal.h"
+#include "storage/posix_file.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/children.h"
 #include "tools/backend/client/control.h"
@@ -25,7 +28,7 @@
 #include "tools/backend/keeper_signals.h"
 #include "tools/backend/machine_commands.h"
 #include "tools/backend/owned_files.h"
-#include "tools/backend/readiness_watch.h"
+#include "tools/backend/readiness.h"
 #include "tools/backend/ready_file.h"
 #include "tools/backend/restart_backoff.h"
 #include "tools/backend/shutdown.h"
@@ -59,7 +62,6 @@ bool disturbs_cluster(const std::string& verb) {
 class Supervisor final : public BackendHost {
  public:
   Supervisor(SupervisorOptions options, int listener);
-  ~Supervisor() override;
   Supervisor(const Supervisor&) = delete;
   Supervisor& operator=(const Supervisor&) = delete;
 
@@ -86,7 +88,7 @@ class Supervisor final : public BackendHost {
   void turn();
   void wait_until(steady_clock::time_point time);
   void take_signals();
-  void take_readiness();
+  void take_readiness(const std::optional<Error>& missing);
   void announce_if_ready();
   void announce();
   void take_command();
@@ -119,14 +121,13 @@ class Supervisor final : public BackendHost {
   }
 
   SupervisorOptions options_;
-  int signals_ = -1;
+  FileDescriptor signals_;
   const int listener_;
   Children children_;
   StateFiles state_files_;
   bool is_launching_;  // The cluster has never been ready.
   bool are_files_restored_ = false;
   std::optional<Failure> restore_failure_;
-  ReadinessWatch readiness_;
   bool are_nodes_ready_ = false;
   bool ready_ = false;  // the gateway, too
   std::uint32_t registered_nodes_ = 0;
@@ -143,6 +144,7 @@ class Supervisor final : public BackendHost {
   std::vector<Watched> watched_;
   steady_clock::time_point backend_due_;
   std::unique_ptr<Backend> backend_;  // null until it could be made
+  std::jthread readiness_;            // It waits for the nodes, and posts the result to `io_`.
 };
 
 Supervisor::Supervisor(SupervisorOptions options, int listener)
@@ -155,10 +157,6 @@ Supervisor::Supervisor(SupervisorOptions options, int listener)
                     [this] { publish_ready_file(); }}),
       is_launching_(!options_.snapshot),
       shutdown_(children_, kEndLimit) {}
-
-Supervisor::~Supervisor() {
-  if (signals_ >= 0) ::close(signals_);
-}
 
 int Supervisor::run() {
   try {
@@ -194,13 +192,13 @@ std::optional<SupervisorOptions> Supervisor::options_after_reset() const {
 
 void Supervisor::open() {
   const sigset_t caught = caught_signals();
-  signals_ = ::signalfd(-1, &caught, SFD_CLOEXEC | SFD_NONBLOCK);
-  if (signals_ < 0) fail_errno("Starting the supervisor failed", "Try again.");
+  signals_ = FileDescriptor(::signalfd(-1, &caught, SFD_CLOEXEC | SFD_NONBLOCK));
+  if (signals_.get() < 0) fail_errno("Starting the supervisor failed", "Try again.");
   remove_file(options_.directory.endpoints_file());
   remove_file(options_.directory.winrm_file());
   if (!options_.strict) remove_file(options_.directory.strict_file());
   if (options_.strict && is_launching_) replace_file(options_.directory.strict_file(), "");
-  for (const int descriptor : {signals_, listener_, readiness_.descriptor()}) {
+  for (const int descriptor : {signals_.get(), listener_}) {
     watched_.push_back({{io_, ::dup(descriptor)}});
   }
   publish();
@@ -258,7 +256,11 @@ void Supervisor::start_all() {
   // The simulation has formed already, and polling it in real time would make each run different.
   are_nodes_ready_ = options_.is_in_lockstep();
   if (are_nodes_ready_) return announce_if_ready();
-  readiness_.start(options_.directory, options_.description, options_.directory.secret());
+  const node::Secret secret = options_.directory.secret();
+  readiness_ = std::jthread([this, secret](const std::stop_token& stop) {
+    auto missing = wait_until_ready(options_.directory, options_.description, secret, stop);
+    boost::asio::post(io_, [this, missing = std::move(missing)] { take_readiness(missing); });
+  });
 }
 
 void Supervisor::turn() {
@@ -272,13 +274,11 @@ void Supervisor::turn() {
   const auto now = steady_clock::now();
   if (backend_ != nullptr) backend_due_ = now + kStopPause;  // in case that the following throws
   if (state_files_.retry_due().value_or(steady_clock::time_point::max()) <= now) publish();
-  pollfd waiting[] = {
-      {signals_, POLLIN, 0}, {listener_, POLLIN, 0}, {readiness_.descriptor(), POLLIN, 0}};
-  if (::poll(waiting, 3, 0) < 0) return;  // EINTR
+  pollfd waiting[] = {{signals_.get(), POLLIN, 0}, {listener_, POLLIN, 0}};
+  if (::poll(waiting, 2, 0) < 0) return;  // EINTR
   if (waiting[0].revents != 0) take_signals();
   reap();
   if (waiting[1].revents != 0) take_command();
-  if (waiting[2].revents != 0) take_readiness();
   look_after_gateway();
   shutdown_.advance();
   if (backend_ != nullptr) {
@@ -308,7 +308,7 @@ bool Supervisor::poll_input() {
 
 void Supervisor::take_signals() {
   signalfd_siginfo info;
-  while (::read(signals_, &info, sizeof info) == sizeof info) {
+  while (::read(signals_.get(), &info, sizeof info) == sizeof info) {
     if (info.ssi_signo == SIGCHLD) {
       tell_keepers(options_.directory, KeeperNews::kProcesses);
       continue;
@@ -326,9 +326,9 @@ void Supervisor::take_signals() {
   }
 }
 
-void Supervisor::take_readiness() {
-  if (!readiness_.take_end() || ready_ || shutdown_.has_begun()) return;
-  if (readiness_.missing()) return give_up({*readiness_.missing(), kExitTimeout});
+void Supervisor::take_readiness(const std::optional<Error>& missing) {
+  if (ready_ || shutdown_.has_begun()) return;
+  if (missing) return give_up({*missing, kExitTimeout});
   are_nodes_ready_ = true;
   announce_if_ready();
 }
@@ -546,7 +546,7 @@ void Supervisor::publish_ready_file() const {
 void Supervisor::close_down() {
   readiness_.request_stop();
   backend_.reset();
-  readiness_.join();
+  if (readiness_.joinable()) readiness_.join();
   if (reset_) return;  // This process remains the cluster's supervisor.
   remove_file(options_.directory.endpoints_file());
   remove_ready_file(options_.ready_file, options_.directory);
