@@ -26,14 +26,8 @@ constexpr std::uint64_t kNodePaused = 2;
 
 HttpAnswer ask(const ClusterDescription& description, const node::Secret& secret, std::uint32_t node,
                const std::string& target) {
-  HttpRequest request;
-  request.method = "GET";
-  request.address = description.node_address(node);
-  request.port = kApiPort;
-  request.target = target;
-  request.secret = secret;
-  request.timeout = kAttemptLimit;
-  return exchange(request);
+  return exchange(
+      {"GET", description.node_address(node), kApiPort, target, secret, "", "", kAttemptLimit});
 }
 
 // Why a node cannot tell whether it is led; empty if it can.

@@ -15,26 +15,19 @@ namespace {
 constexpr std::chrono::milliseconds kReportLimit{2000};
 constexpr std::chrono::milliseconds kReportPause{50};
 
-// Whether some node accepted it; each is told, so that the news does not hang on one.
-bool tell_all(const ClusterDirectory& directory, const ClusterDescription& description,
-              HttpRequest& request, std::uint32_t dead_node) {
+}  // namespace
+
+// Returns true if a node has accepted the report. All are told, so that it depends on none of them.
+bool EvidenceReports::tell_all(NodeId dead_node, const std::string& body) const {
   bool accepted = false;
-  for (const NodeId node : directory.nodes()) {
+  for (const NodeId node : options_.directory.nodes()) {
     if (node == dead_node) continue;
-    request.address = description.node_address(node);
-    const HttpAnswer answer = exchange(request);
+    const HttpAnswer answer = exchange({"POST", options_.description.node_address(node), kApiPort,
+                                        "/v1/evidence", secret_, "", body, kReportLimit});
     accepted |= answer.transport == Transport::kAnswered && answer.status / 100 == 2;
   }
   return accepted;
 }
-
-}  // namespace
-
-EvidenceReports::EvidenceReports(ClusterDirectory directory, ClusterDescription description,
-                                 node::Secret secret)
-    : directory_(std::move(directory)),
-      description_(std::move(description)),
-      secret_(std::move(secret)) {}
 
 void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bool left,
                              bool computer_is_on) {
@@ -42,16 +35,9 @@ void EvidenceReports::report(std::uint32_t dead_node, std::uint32_t instance, bo
   if (computer_is_on) body["computer_is_on"] = true;
   withdraw(dead_node);
   const auto tell = [this, dead_node, body](const std::stop_token& stop) {
-    HttpRequest request;
-    request.method = "POST";
-    request.target = "/v1/evidence";
-    request.port = kApiPort;
-    request.secret = secret_;
-    request.timeout = kReportLimit;
-    request.body = json::serialize(body);
     std::mutex mutex;
     std::condition_variable_any stopped;
-    while (!stop.stop_requested() && !tell_all(directory_, description_, request, dead_node)) {
+    while (!stop.stop_requested() && !tell_all(dead_node, json::serialize(body))) {
       std::unique_lock lock(mutex);
       stopped.wait_for(lock, stop, kReportPause, [] { return false; });
     }

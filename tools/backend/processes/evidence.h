@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-#include "tools/backend/client/directory.h"
+#include "tools/backend/supervisor.h"
 
 namespace failsim::cli {
 
@@ -15,7 +15,7 @@ namespace failsim::cli {
 // it is withdrawn, or this object dies.
 class EvidenceReports {
  public:
-  EvidenceReports(ClusterDirectory directory, ClusterDescription description, node::Secret secret);
+  explicit EvidenceReports(const SupervisorOptions& options) : options_(options) {}
 
   void report(std::uint32_t dead_node, std::uint32_t instance, bool left,
               bool computer_is_on = false);
@@ -25,9 +25,10 @@ class EvidenceReports {
   void request_stop();
 
  private:
-  const ClusterDirectory directory_;
-  const ClusterDescription description_;
-  const node::Secret secret_;
+  bool tell_all(NodeId dead_node, const std::string& body) const;
+
+  const SupervisorOptions& options_;
+  const node::Secret secret_ = options_.directory.secret();
   std::map<std::uint32_t, std::jthread> reports_;  // by the dead node
   std::vector<std::jthread> withdrawn_;            // asked to stop
 };

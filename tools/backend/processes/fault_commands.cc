@@ -7,11 +7,9 @@
 
 namespace failsim::cli {
 
-FaultCommands::FaultCommands(const ClusterDirectory& directory,
-                             const ClusterDescription& description, const node::Secret& secret,
-                             ProcessFaults::Outside outside)
-    : teller_(directory, description, secret), kept_(directory, outside.process, teller_) {
-  Result<std::unique_ptr<FailpointBoard>> board = FailpointBoard::create(directory.path().string());
+FaultCommands::FaultCommands(const SupervisorOptions& options, ProcessFaults::Outside outside)
+    : teller_(options), kept_(options.directory, outside.process, teller_) {
+  Result<std::unique_ptr<FailpointBoard>> board = FailpointBoard::create(options.directory.path().string());
   if (!board) fail(board.error());
   board_ = board.take();
   outside.board = board_.get();

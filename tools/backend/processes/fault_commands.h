@@ -24,8 +24,7 @@ class FaultCommands {
   // `outside` lacks the board of the named points, which is made in the cluster's directory. Of
   // each beginning and end of a fault its `note` is told, and then the cluster. A Failure if the
   // board cannot be made.
-  FaultCommands(const ClusterDirectory& directory, const ClusterDescription& description,
-                const node::Secret& secret, ProcessFaults::Outside outside);
+  FaultCommands(const SupervisorOptions& options, ProcessFaults::Outside outside);
 
   // The answer to "fault-id", "fault-list", "fault-heal" or the injection of an order. A Failure
   // says why it cannot be done.

@@ -19,16 +19,6 @@ constexpr std::size_t kUntoldMax = 256;
 
 }  // namespace
 
-FaultTeller::FaultTeller(ClusterDirectory directory, ClusterDescription description,
-                         node::Secret secret)
-    : directory_(std::move(directory)),
-      description_(std::move(description)),
-      secret_(std::move(secret)),
-      client_("launcher-" + random_hex(8)),
-      thread_([this](const std::stop_token& stop) { run(stop); }) {}
-
-FaultTeller::~FaultTeller() = default;
-
 void FaultTeller::tell(json::object note) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   note["time_ms"] = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
@@ -46,31 +36,21 @@ void FaultTeller::run(const std::stop_token& stop) {
     untold_.pop_front();
     ++sequence;
     lock.unlock();
-    bool is_told = post(body, sequence);
-    lock.lock();
-    while (!is_told && !stop.stop_requested()) {
-      changed_.wait_for(lock, stop, kTellPause, [] { return false; });
-      lock.unlock();
-      is_told = post(body, sequence);
-      lock.lock();
+    while (!post(body, sequence) && !stop.stop_requested()) {
+      std::unique_lock pause(mutex_);
+      changed_.wait_for(pause, stop, kTellPause, [] { return false; });
     }
     if (stop.stop_requested()) return;
+    lock.lock();
   }
 }
 
 bool FaultTeller::post(const std::string& body, std::uint64_t sequence) {
-  HttpRequest request;
-  request.method = "POST";
-  request.target = "/v1/fault-notes";
-  request.port = kApiPort;
-  request.secret = secret_;
-  request.request_id = client_ + ":" + std::to_string(sequence);
-  request.body = body;
+  const std::string id = client_ + ":" + std::to_string(sequence);
   for (const std::chrono::milliseconds limit : kAttemptLimits) {
-    request.timeout = limit;
-    for (const NodeId node : directory_.nodes()) {
-      request.address = description_.node_address(node);
-      const HttpAnswer answer = exchange(request);
+    for (const NodeId node : options_.directory.nodes()) {
+      const HttpAnswer answer = exchange({"POST", options_.description.node_address(node), kApiPort,
+                                          "/v1/fault-notes", secret_, id, body, limit});
       if (answer.transport == Transport::kAnswered && answer.status / 100 == 2) return true;
     }
   }

@@ -86,7 +86,7 @@ ProcessesBackend::ProcessesBackend(BackendHost& host)
       options_(host.options()),
       children_(host.children()),
       disks_(options_.directory, std::bind_front(&BackendHost::say, &host)),
-      evidence_(options_.directory, options_.description, options_.directory.secret()),
+      evidence_(options_),
       computers_(host, {std::bind_front(&ProcessesBackend::start_process, this),
                         std::bind_front(&ProcessesBackend::service_ended, this)}) {
   if (options_.description.record_limit_bytes > 0) {
@@ -136,8 +136,7 @@ void ProcessesBackend::open_faults() {
       return error;
     };
   }
-  faults_.emplace(options_.directory, options_.description, options_.directory.secret(),
-                  std::move(outside));
+  faults_.emplace(options_, std::move(outside));
 }
 
 json::object ProcessesBackend::fault_command(const std::string& name, const json::object& command) {
