@@ -42,7 +42,6 @@ add_library(launcher STATIC
   operations/supervised_cluster.cc
   processes/cluster_network.cc
   processes/evidence.cc
-  processes/fault_commands.cc
   processes/fault_teller.cc
   processes/kept_faults.cc
   processes/launcher_notes.cc

@@ -8,15 +8,18 @@
 #include "cluster/request/typed.h"
 #include "node/base/endings.h"
 #include "node/journal/action_journal.h"
+#include "storage/failpoint_board.h"
 #include "storage/posix_file.h"
+#include "tools/backend/client/fault_rows.h"
 #include "tools/backend/initial_state.h"
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/backend/processes/evidence.h"
-#include "tools/backend/processes/fault_commands.h"
+#include "tools/backend/processes/kept_faults.h"
 #include "tools/backend/processes/launcher_notes.h"
 #include "tools/backend/processes/log_follower.h"
 #include "tools/backend/processes/process_computers.h"
+#include "tools/backend/processes/process_faults.h"
 #include "tools/backend/restart_backoff.h"
 #include "tools/backend/snapshot_files.h"
 #include "tools/backend/supervisor.h"
@@ -56,6 +59,7 @@ class ProcessesBackend final : public Backend {
   void report_failed_start(const Child& child, int status);
   void open_network();
   void open_faults();
+  json::object list_or_heal(bool heals, std::optional<std::uint64_t> id);
   void note_fault(const json::object& note) const;
   void start_process(NodeId node, Start how);
   void service_ended(const ProcessComputers::ServiceEnd& end);
@@ -78,7 +82,11 @@ class ProcessesBackend final : public Backend {
   std::map<NodeId, LogFollower> logs_;
   std::optional<LauncherNotes> notes_;     // only with --record
   std::optional<ClusterNetwork> network_;  // only with --netns
-  std::optional<FaultCommands> faults_;    // none with --no-faults
+  // These four are empty with --no-faults.
+  std::optional<FaultTeller> teller_;
+  std::optional<KeptFaults> kept_faults_;
+  std::unique_ptr<FailpointBoard> board_;
+  std::optional<ProcessFaults> faults_;
 };
 
 ProcessesBackend::ProcessesBackend(BackendHost& host)
@@ -124,6 +132,7 @@ void ProcessesBackend::open_faults() {
     note_fault(note);
     host_.say("fault " + std::to_string(number_in(note, "fault")) + " " + text_in(note, "what") +
               ": " + text_in(note, "order"));
+    if (note.at("what") != kTurned) teller_->tell(note);
   };
   outside.disks = &disks_;
   outside.now = Clock::now;
@@ -136,7 +145,11 @@ void ProcessesBackend::open_faults() {
       return error;
     };
   }
-  faults_.emplace(options_, std::move(outside));
+  teller_.emplace(options_);
+  kept_faults_.emplace(options_.directory, outside.process, *teller_);
+  board_ = must(FailpointBoard::create(options_.directory.path().string()));
+  outside.board = board_.get();
+  faults_.emplace(std::move(outside));
 }
 
 json::object ProcessesBackend::fault_command(const std::string& name, const json::object& command) {
@@ -144,7 +157,28 @@ json::object ProcessesBackend::fault_command(const std::string& name, const json
   // The nodes and the client note many faults without the supervisor.
   if (const auto error = node::ActionJournal(options_.directory.path()).maintain())
     host_.say(error->message);
-  return faults_.value().obey(name, command);
+  const std::uint64_t id = number_in(command, "id"_opt);
+  if (name == "fault-id") return {{"id", faults_->next_id()}};
+  if (name == "fault-packets") {
+    const fault::Kind* const kind = fault::find_kind(text_in(command, "kind"));
+    return {{"performed", kind != nullptr && faults_->performs_on_packets(*kind)}};
+  }
+  if (name == "fault-list" || name == "fault-heal")
+    return list_or_heal(name == "fault-heal", id == 0 ? std::nullopt : std::optional(id));
+  const std::string line = text_in(command, "order");
+  const auto node = static_cast<NodeId>(number_in(command, "node"_opt));
+  if (node == kNoNode) return faults_->inject(id, line, text_in(command, "by"));
+  kept_faults_->inject(id, {node, must(fault::parse_order(line))}, text_in(command, "by"));
+  return {};
+}
+
+// The files come first, because healing can start a node, which reads them.
+json::object ProcessesBackend::list_or_heal(bool heals, std::optional<std::uint64_t> id) {
+  const json::array of_nodes =
+      fault_rows(heals ? kept_faults_->heal(id) : kept_faults_->list(), {});
+  json::array rows = heals ? faults_->heal(id) : faults_->list();
+  rows.insert(rows.end(), of_nodes.begin(), of_nodes.end());
+  return {{"faults", std::move(rows)}};
 }
 
 // An injection is dated back to its command, because its first effects precede this call.
@@ -185,9 +219,9 @@ void ProcessesBackend::start_process(NodeId node, Start how) {
   if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
   if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
   if (how != Start::kWithoutService) evidence_.withdraw(node);
-  const bool waits = faults_ && faults_->faults().before_start(node);
+  const bool waits = faults_ && faults_->before_start(node);
   const Child& child = children_.start_node(node, how, waits);
-  if (faults_) faults_->faults().after_start({child.name, child.pid}, waits);
+  if (faults_) faults_->after_start({child.name, child.pid}, waits);
   computers_.process_started(child, how);
   host_.say(start_sentence(child));
 }
@@ -222,8 +256,7 @@ void ProcessesBackend::child_ended(const Child& ended, int status) {
         incident::Action::Kind::kExit, child.node == 0 ? fault::kVolumeEnd : child.node,
         describe_end(status) + std::string(lacks_space ? incident::kBecauseDiskIsFull : "")));
   }
-  const bool is_silent =
-      faults_ && faults_->faults().child_ended(child.name, child.pid, exit_status);
+  const bool is_silent = faults_ && faults_->child_ended(child.name, child.pid, exit_status);
   if (child.node != 0 && exit_status == node::kExitRejoins)
     return start(child.node, Start::kAsUsual);
   const bool is_missed = !is_witness(child.node) && !options_.directory.is_evicted(child.node);
@@ -271,20 +304,20 @@ Backend::Clock::time_point ProcessesBackend::advance() {
   constexpr auto kNoLook = Clock::time_point::max();
   follow_logs();
   if (host_.is_stopping()) return kNoLook;
-  if (faults_) faults_->faults().end_due();
+  if (faults_) faults_->end_due();
   restart_volume_when_due();
   const Clock::time_point computers_due = computers_.advance();
-  const std::optional<Duration> expiry = faults_ ? faults_->kept().end_due() : std::nullopt;
+  const std::optional<Duration> expiry = kept_faults_ ? kept_faults_->end_due() : std::nullopt;
   return std::min({computers_due,
                    expiry ? Clock::now() + std::chrono::nanoseconds(*expiry) : kNoLook,
                    options_.follow_logs ? Clock::now() + kLogPause : kNoLook,
                    volume_revival_.due().value_or(kNoLook),
-                   faults_ ? faults_->faults().next_look().value_or(kNoLook) : kNoLook});
+                   faults_ ? faults_->next_look().value_or(kNoLook) : kNoLook});
 }
 
 void ProcessesBackend::stop() {
   host_.note(action_note(incident::Action::Kind::kStopCluster));
-  if (faults_) faults_->faults().heal(std::nullopt);  // A frozen node would not notice a signal.
+  if (faults_) faults_->heal(std::nullopt);  // A frozen node would not notice a signal.
   evidence_.request_stop();
 }
 
