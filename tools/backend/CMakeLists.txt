@@ -44,8 +44,6 @@ add_library(launcher STATIC
   processes/evidence.cc
   processes/fault_teller.cc
   processes/kept_faults.cc
-  processes/launcher_notes.cc
-  processes/log_follower.cc
   processes/network_namespace.cc
   processes/node_disks.cc
   processes/packet_rules.cc

@@ -1,5 +1,6 @@
 #include "tools/backend/processes/processes_backend.h"
 
+#include <fstream>
 #include <iostream>
 #include <thread>
 
@@ -9,6 +10,7 @@
 #include "node/base/endings.h"
 #include "node/journal/action_journal.h"
 #include "storage/failpoint_board.h"
+#include "storage/observations.h"
 #include "storage/posix_file.h"
 #include "tools/backend/client/fault_rows.h"
 #include "tools/backend/initial_state.h"
@@ -16,8 +18,6 @@
 #include "tools/backend/processes/cluster_network.h"
 #include "tools/backend/processes/evidence.h"
 #include "tools/backend/processes/kept_faults.h"
-#include "tools/backend/processes/launcher_notes.h"
-#include "tools/backend/processes/log_follower.h"
 #include "tools/backend/processes/process_computers.h"
 #include "tools/backend/processes/process_faults.h"
 #include "tools/backend/restart_backoff.h"
@@ -30,6 +30,27 @@ namespace {
 
 constexpr std::chrono::seconds kVolumeLimit{5};  // A volume that was started listens by then.
 constexpr std::chrono::milliseconds kLogPause{100};
+
+// These two describe for a recording what only the parent of the processes sees.
+pb::Observation observed_end(const Child& child, int status) {
+  pb::Observation observation;
+  auto& ended = *observation.mutable_process_ended();
+  ended.set_node(child.node);
+  ended.set_instance(child.instance);
+  if (WIFSIGNALED(status)) ended.set_signal(static_cast<std::uint32_t>(WTERMSIG(status)));
+  return observation;
+}
+
+pb::Observation observed_fault(const json::object& note) {
+  pb::Observation observation;
+  if (note.at("what") == "injected" || note.at("what") == kTurned) {
+    observation.mutable_fault_began()->set_id(number_in(note, "fault"));
+    observation.mutable_fault_began()->set_order(text_in(note, "order"));
+  } else {
+    observation.mutable_fault_ended()->set_id(number_in(note, "fault"));
+  }
+  return observation;
+}
 
 class ProcessesBackend final : public Backend {
  public:
@@ -69,6 +90,7 @@ class ProcessesBackend final : public Backend {
     host_.publish();
   }
   void restart_volume_when_due();
+  std::uint64_t log_size(NodeId node) const;
   void follow_logs();
 
   BackendHost& host_;
@@ -79,9 +101,9 @@ class ProcessesBackend final : public Backend {
   ProcessComputers computers_;
   RestartBackoff volume_revival_;
   std::int64_t fault_command_began_ns_ = 0;
-  std::map<NodeId, LogFollower> logs_;
-  std::optional<LauncherNotes> notes_;     // only with --record
-  std::optional<ClusterNetwork> network_;  // only with --netns
+  std::map<NodeId, std::uint64_t> logs_;  // The followed logs are printed up to these offsets.
+  std::unique_ptr<ObservationLog> observations_;  // only with --record
+  std::optional<ClusterNetwork> network_;         // only with --netns
   // These four are empty with --no-faults.
   std::optional<FaultTeller> teller_;
   std::optional<KeptFaults> kept_faults_;
@@ -98,7 +120,9 @@ ProcessesBackend::ProcessesBackend(BackendHost& host)
       computers_(host, {std::bind_front(&ProcessesBackend::start_process, this),
                         std::bind_front(&ProcessesBackend::service_ended, this)}) {
   if (options_.description.record_limit_bytes > 0) {
-    notes_.emplace(options_.directory.path(), options_.description.record_limit_bytes);
+    const auto name = observations_name(static_cast<std::uint64_t>(observation_clock()));
+    observations_ = must(ObservationLog::create(
+        options_.directory.path() / name, options_.description.record_limit_bytes, kNoNode, 0));
   }
   if (options_.intercepts) children_.intercept_requests();
   if (const auto lost = unnoted_end(options_.directory)) host_.note(*lost);
@@ -128,7 +152,7 @@ void ProcessesBackend::open_faults() {
     return options_.directory.node(request::node_named(name)) / "db";
   };
   outside.note = [this](const json::object& note) {
-    if (notes_) notes_->fault(note);
+    if (observations_) observations_->note(observed_fault(note));
     note_fault(note);
     host_.say("fault " + std::to_string(number_in(note, "fault")) + " " + text_in(note, "what") +
               ": " + text_in(note, "order"));
@@ -217,7 +241,7 @@ void ProcessesBackend::start(NodeId node, Start how) {
 
 void ProcessesBackend::start_process(NodeId node, Start how) {
   if (const auto error = network_ ? network_->plug_in(node) : std::nullopt) fail(*error);
-  if (options_.follow_logs) logs_.try_emplace(node, options_.directory.node_log(node));
+  if (options_.follow_logs) logs_.try_emplace(node, log_size(node));
   if (how != Start::kWithoutService) evidence_.withdraw(node);
   const bool waits = faults_ && faults_->before_start(node);
   const Child& child = children_.start_node(node, how, waits);
@@ -247,7 +271,7 @@ void ProcessesBackend::service_ended(const ProcessComputers::ServiceEnd& end) {
 void ProcessesBackend::child_ended(const Child& ended, int status) {
   Child child = ended;
   if (child.node != 0) child.instance = computers_.process_ended(ended);
-  if (notes_ && child.node != 0) notes_->node_ended(child, status);
+  if (observations_ && child.node != 0) observations_->note(observed_end(child, status));
   if (host_.is_stopping()) return;
   const int exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   if (exit_status != node::kExitRejoins && !options_.directory.is_evicted(child.node)) {
@@ -290,10 +314,20 @@ void ProcessesBackend::restart_volume_when_due() {
   });
 }
 
+std::uint64_t ProcessesBackend::log_size(NodeId node) const {
+  std::error_code absent;
+  const std::uint64_t size = fs::file_size(options_.directory.node_log(node), absent);
+  return absent ? 0 : size;
+}
+
 void ProcessesBackend::follow_logs() {
   if (!logs_.empty()) std::cout.clear();  // A full disk may have failed an earlier write.
-  for (auto& [node, log] : logs_) {
-    for (const std::string& line : log.new_lines()) {
+  for (auto& [node, offset] : logs_) {
+    if (log_size(node) < offset) offset = 0;  // The log was cut.
+    std::ifstream log(options_.directory.node_log(node));
+    log.seekg(static_cast<std::streamoff>(offset));
+    // An incomplete last line waits for the next call.
+    for (std::string line; std::getline(log, line) && !log.eof(); offset += line.size() + 1) {
       std::cout << options_.directory.names().node(node) << " | " << line << "\n";
     }
   }
