@@ -11,14 +11,13 @@
 namespace failsim::sim {
 
 Host::Host(HostWorld world, Machine& machine, NodeId self, Incarnation incarnation,
-           std::uint64_t memory_bytes, std::uint64_t random_seed, Report report)
+           std::uint64_t memory_bytes, Report report)
     : world_(std::move(world)),
       machine_(machine),
       self_(self),
       boot_incarnation_(incarnation),
       incarnation_(incarnation),
       memory_bytes_(memory_bytes),
-      random_(random_seed),
       report_(std::move(report)) {}
 
 Host::~Host() {

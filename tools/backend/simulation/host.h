@@ -17,7 +17,6 @@
 
 #include "cluster/base/ids.h"
 #include "cluster/base/mistakes.h"
-#include "cluster/base/random.h"
 #include "cluster/base/time.h"
 #include "cluster/effects.h"
 #include "cluster/fault/migration_fault.h"
@@ -89,7 +88,7 @@ class Host : public std::enable_shared_from_this<Host> {
   using Report = std::function<void(Event)>;
 
   Host(HostWorld world, Machine& machine, NodeId self, Incarnation incarnation,
-       std::uint64_t memory_bytes, std::uint64_t random_seed, Report report);
+       std::uint64_t memory_bytes, Report report);
   ~Host();
 
   void order(const TransferOrder& order);
@@ -147,7 +146,6 @@ class Host : public std::enable_shared_from_this<Host> {
   LeaderLossAudit& leader_loss_audit() { return world_.leader_loss_audit; }
   ProgressAudit& progress_audit() { return world_.progress_audit; }
   RestartAudit& restart_audit() { return world_.restart_audit; }
-  Random& random() { return random_; }
   void report(Event event) { report_(std::move(event)); }
   // In this process, unless it is dead by then; when it is stopped, once it continues.
   void later(Duration delay, std::function<void()> action);
@@ -196,7 +194,6 @@ class Host : public std::enable_shared_from_this<Host> {
   const Incarnation boot_incarnation_;  // The shared volume knows the computer by it.
   Incarnation incarnation_;
   std::uint64_t memory_bytes_;
-  Random random_;
   Report report_;
   PauseRules pause_rules_;
   StorageWatch storage_{pause_rules_, [this](const StorageSilence& silence) { report(silence); }};

@@ -180,7 +180,7 @@ Result<FaultId> Injector::inject(const fault::Order& order, bool is_by_failpoint
 
 void Injector::keep(FaultId id, const fault::Order& order, const Hit& hit,
                     const std::string& weakened, FaultActions::Undo undo) {
-  in_force_[id] = InForce{{id, to_text(order), text_of(order, hit), weakened, world_.now()},
+  in_force_[id] = InForce{{id, to_text(order), text_of(order, hit), weakened},
                           order.kind,
                           hit.nodes,
                           std::move(undo)};

@@ -29,7 +29,6 @@ struct ActiveFault {
   std::string order;     // as text
   std::string hit;       // "node-1, node-3", "node-1->node-2"
   std::string weakened;  // what --survivable has left out, as a sentence; empty if nothing
-  Time since = 0;
   Time until = 0;  // the end of its lease
 };
 

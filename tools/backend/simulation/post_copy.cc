@@ -87,7 +87,6 @@ void PageServer::send_next() {
   if (pages.empty()) modelled = std::min(missing_.bytes, rate_() / kFollowingPartsPerSecond);
   missing_.bytes -= modelled;
   const std::uint64_t bytes = pages.size() * kPageBytes + modelled;
-  bytes_sent_ += bytes;
   is_sending_ = true;
   host_.send_data(
       order_.peer, bytes,

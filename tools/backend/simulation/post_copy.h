@@ -49,7 +49,6 @@ class PageServer {
   void connection_broke();
 
   Missing missing() const { return missing_; }
-  std::uint64_t bytes_sent() const { return bytes_sent_; }
 
  private:
   void send_next();
@@ -71,7 +70,6 @@ class PageServer {
   bool is_sending_ = false;
   std::uint64_t connection_ = 0;
   std::uint64_t question_ = 0;  // the newest
-  std::uint64_t bytes_sent_ = 0;
 };
 
 class FollowingPages {

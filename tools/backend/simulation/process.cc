@@ -73,7 +73,7 @@ std::shared_ptr<Process> Process::start(const ProcessWorld& world, MemberConfig 
   };
   if (host == nullptr) {
     host = std::make_shared<Host>(world.host_world, world.machine, config.self, config.incarnation,
-                                  memory_bytes, config.random_seed ^ instance, report);
+                                  memory_bytes, report);
   } else {
     world.checker.tell(
         history::ServiceRestarted{{config.self, config.incarnation}, config.boot_incarnation});

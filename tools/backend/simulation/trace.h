@@ -28,7 +28,6 @@ class Trace {
   }
 
   std::uint64_t hash() const { return hash_; }
-  bool is_read() const { return lines_ != nullptr; }
 
  private:
   void mix(std::uint64_t number) {

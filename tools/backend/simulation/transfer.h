@@ -47,7 +47,6 @@ class Receiver {
   bool is(TaskId job, std::uint64_t attempt) const {
     return order_.job == job && order_.attempt == attempt;
   }
-  const std::string& vm() const { return order_.vm; }
   TaskId job() const { return order_.job; }
   // Everything is here, or everything but the pages that follow.
   bool may_resume() const { return holds_image_; }
