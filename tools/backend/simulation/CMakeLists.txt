@@ -25,7 +25,6 @@ add_library(sim STATIC
   simulated_power.cc
   trace.cc
   transfer.cc
-  wire.cc
   world.cc
   world_evidence.cc
   world_processes.cc

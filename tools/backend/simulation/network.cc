@@ -4,7 +4,8 @@
 #include <cassert>
 #include <limits>
 
-#include "tools/backend/simulation/wire.h"
+#include "cluster/base/wide.h"
+#include "cluster/wire/frame.h"
 
 namespace failsim::sim {
 namespace {
@@ -27,6 +28,10 @@ NetworkId network_of(const Parcel& parcel) {
 }
 
 }  // namespace
+
+Duration duration_at(std::uint64_t bytes, std::uint64_t bytes_per_second) {
+  return static_cast<Duration>(Wide{bytes} * std::uint64_t{kSecond} / bytes_per_second);
+}
 
 // ---- Rules --------------------------------------------------------------------------------------
 
@@ -321,7 +326,12 @@ Parcel::Action Network::arrival(Link& used, Parcel&& parcel, bool is_broken) {
 void Network::flip(Ends ends, const Parcel& parcel) {
   ++corrupted_;
   if (parcel.message == nullptr) return;
-  const bool is_accepted = survives_flip(*parcel.message, random_);
+  std::string frame = encode_frame(parcel.message->SerializeAsString());
+  const std::uint64_t bit = random_.below(frame.size() * 8);
+  frame[bit / 8] =
+      static_cast<char>(static_cast<unsigned char>(frame[bit / 8]) ^ (1u << (bit % 8)));
+  FrameFault fault = FrameFault::kNone;
+  const bool is_accepted = decode_datagram(frame, fault).has_value();
   if (damaged_) damaged_(ends.first, ends.second, is_accepted);
 }
 

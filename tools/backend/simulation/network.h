@@ -56,6 +56,9 @@ struct LinkRule {
 };
 using RuleId = Postponed::RuleId;
 
+// Returns how long the bytes take at a rate that is not 0, rounded down.
+Duration duration_at(std::uint64_t bytes, std::uint64_t bytes_per_second);
+
 // What is sent.
 struct Parcel {
   using Action = std::function<void()>;

@@ -6,7 +6,6 @@
 #include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/sender.h"
 #include "tools/backend/simulation/transfer.h"
-#include "tools/backend/simulation/wire.h"
 
 namespace failsim::sim {
 namespace {

@@ -5,7 +5,6 @@
 #include "cluster/vm/task_result.h"
 #include "tools/backend/simulation/guest_runner.h"
 #include "tools/backend/simulation/progress_audit.h"
-#include "tools/backend/simulation/wire.h"
 
 namespace failsim::sim {
 namespace {
