@@ -43,11 +43,7 @@ GuestRunner::~GuestRunner() {
 void GuestRunner::order(const GuestOrder& order) {
   wake();
   notice_expired_lease();
-  const bool is_other_boot = phase_ != Phase::kAbsent && order.boot_id != order_.boot_id;
-  if (is_other_boot) {
-    destroy();
-    phase_ = Phase::kAbsent;
-  }
+  if (phase_ != Phase::kAbsent && order.boot_id != order_.boot_id) stop();
   if (order.is_unleased != is_unleased()) {
     // The next settle() lets it continue under the other rule, at the same instant.
     catch_up();
@@ -117,8 +113,7 @@ void GuestRunner::page_arrived() {
 
 void GuestRunner::reach_want() {
   if (order_.want == pb::GUEST_ABSENT) {
-    destroy();
-    phase_ = Phase::kAbsent;
+    stop();
     say(pb::CONDITION_ABSENT);
     return;
   }
@@ -155,8 +150,7 @@ void GuestRunner::reach_want() {
 void GuestRunner::shut_down() {
   settle();
   if (is_appending_) return;
-  destroy();
-  phase_ = Phase::kAbsent;
+  stop();
   say(pb::CONDITION_ABSENT);
 }
 
@@ -252,14 +246,8 @@ void GuestRunner::start() {
 }
 
 void GuestRunner::registered(const pb::VolumeReply& reply) {
-  switch (order_.origin) {
-    case pb::ORIGIN_SAVED_STATE:
-      return read_saved_state(reply.last_counter());
-    case pb::ORIGIN_IMAGE:
-      return resume_image();
-    default:
-      break;
-  }
+  if (order_.origin == pb::ORIGIN_SAVED_STATE) return read_saved_state(reply.last_counter());
+  if (order_.origin == pb::ORIGIN_IMAGE) return resume_image();
   host_.later(kBootTime, [this, work = work_, counter = reply.last_counter()] {
     if (work != work_) return;
     present(fresh_device_state(order_.config, order_.boot_id, counter, !order_.config.modelled()));

@@ -27,7 +27,7 @@ class GuestRunner {
   void order(const GuestOrder& order);
   // The pages that this guest misses will not come.
   void lose_pages(std::uint64_t boot_id);
-  // The process is about to leave: no guest, whatever is ordered.
+  // Ends the guest, whatever is ordered, and reports nothing.
   void stop();
   // Reports what is left of the guest to a Cluster service that has just started.
   void report_to_new_service();

@@ -15,8 +15,10 @@ constexpr std::uint64_t kFollowingPartsPerSecond = kSecond / kPartTime;
 constexpr std::uint64_t kQuestionBytes = 64;
 constexpr Duration kReconnectEvery = 100 * kMillisecond;
 
-std::map<std::uint64_t, std::uint32_t> by_page(const PageCounts& pages) {
-  return {pages.begin(), pages.end()};
+// Returns null unless this attempt of the migration serves its pages on the host.
+PageServer* server_on(Host* host, const std::string& vm, TaskId job, std::uint64_t attempt) {
+  Sender* sender = host == nullptr ? nullptr : host->sender(vm, job, attempt);
+  return sender == nullptr ? nullptr : sender->server();
 }
 
 }  // namespace
@@ -27,7 +29,7 @@ PageServer::PageServer(Host& host, const TransferOrder& order, const PageCounts&
                        std::uint64_t modelled_bytes, Rate rate, Fail fail)
     : host_(host),
       order_(order),
-      kept_(by_page(kept)),
+      kept_(kept.begin(), kept.end()),
       rate_(std::move(rate)),
       fail_(std::move(fail)),
       connection_(host.connection_to(order.peer)) {
@@ -53,9 +55,7 @@ std::function<void()> PageServer::later(void (PageServer::*step)()) const {
   return [weak = host_.weak_from_this(), vm = order_.vm, job = order_.job, attempt = order_.attempt,
           step] {
     const std::shared_ptr<Host> host = weak.lock();
-    Sender* sender = host == nullptr ? nullptr : host->sender(vm, job, attempt);
-    PageServer* server = sender == nullptr ? nullptr : sender->server();
-    if (server != nullptr) (server->*step)();
+    if (PageServer* server = server_on(host.get(), vm, job, attempt)) (server->*step)();
   };
 }
 
@@ -112,8 +112,7 @@ void PageServer::ask_what_is_missing() {
   auto answer = [weak = host_.weak_from_this(), vm = order_.vm, job = order_.job,
                  attempt = order_.attempt, question](const std::optional<Missing>& missing) {
     const std::shared_ptr<Host> host = weak.lock();
-    Sender* sender = host == nullptr ? nullptr : host->sender(vm, job, attempt);
-    PageServer* server = sender == nullptr ? nullptr : sender->server();
+    PageServer* server = server_on(host.get(), vm, job, attempt);
     if (server != nullptr) server->answered(question, missing);
   };
   host_.send_data(
@@ -150,9 +149,7 @@ void FollowingPages::wait_for(std::uint64_t page) {
   host_.send_data(
       order_.peer, kQuestionBytes,
       [vm = order_.vm, job = order_.job, attempt = order_.attempt, page](Host& source) {
-        Sender* sender = source.sender(vm, job, attempt);
-        PageServer* server = sender == nullptr ? nullptr : sender->server();
-        if (server != nullptr) server->want(page);
+        if (PageServer* server = server_on(&source, vm, job, attempt)) server->want(page);
       },
       [] {});
 }

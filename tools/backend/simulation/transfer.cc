@@ -18,6 +18,13 @@ Receiver::~Receiver() {
   host_.release(reserved_bytes_);
 }
 
+void Receiver::later(Duration delay, std::function<void(Receiver&)> step) {
+  host_.later(delay, [host = &host_, vm = order_.vm, job = order_.job, attempt = order_.attempt,
+                      step = std::move(step)] {
+    if (Receiver* receiver = host->receiver(vm, job, attempt)) step(*receiver);
+  });
+}
+
 void Receiver::say(pb::TransferStatus status) {
   host_.report(TransferReport{order_.vm, order_.job, order_.attempt, status, 0, "", statistics_});
 }
@@ -37,10 +44,7 @@ void Receiver::fail(std::uint32_t task_result, const std::string& why) {
 void Receiver::prepare() {
   if (status_ == pb::TRANSFER_READY) return say(pb::TRANSFER_READY);
   if (host_.hits_breakpoint(order_, {MigrationState::kSetup, 0})) {
-    return host_.later(0, [host = &host_, order = order_] {
-      Receiver* receiver = host->receiver(order.vm, order.job, order.attempt);
-      if (receiver != nullptr) receiver->prepare();
-    });
+    return later(0, &Receiver::prepare);
   }
   if (host_.faults().strikes(HostStep::kFindMemory)) {
     return fail(number(VMTaskResult::kOutOfMemoryError), "it cannot allocate the guest's memory");
@@ -56,11 +60,9 @@ void Receiver::prepare() {
   if (!order_.config.modelled()) counts_.assign(memory / kPageBytes, 0);
   const Duration time = std::min(duration_at(memory, host_.quality().prepare_bytes_per_second),
                                  host_.quality().longest_preparation);
-  host_.later(time, [host = &host_, vm = order_.vm, job = order_.job, attempt = order_.attempt] {
-    Receiver* receiver = host->receiver(vm, job, attempt);
-    if (receiver == nullptr) return;
-    receiver->status_ = pb::TRANSFER_READY;
-    receiver->say(pb::TRANSFER_READY);
+  later(time, [](Receiver& self) {
+    self.status_ = pb::TRANSFER_READY;
+    self.say(pb::TRANSFER_READY);
   });
 }
 
@@ -82,28 +84,19 @@ void Receiver::take_following(const PageCounts& pages, std::uint64_t modelled_by
 
 void Receiver::take_release(Release release) {
   if (const Duration rest = release.paused_at + order_.parameters.blackout_ns() - host_.now(); rest > 0) {
-    return host_.later(rest, [host = &host_, order = order_, release] {
-      Receiver* receiver = host->receiver(order.vm, order.job, order.attempt);
-      if (receiver != nullptr) receiver->take_release(release);
-    });
+    return later(rest, [release](Receiver& self) { self.take_release(release); });
   }
   release_ = std::move(release);
   holds_image_ = true;
+  statistics_ = release_.statistics;
   if (release_.missing) {
     following_.emplace(host_, order_, *release_.missing);
     host_.checker().job_step(handover::Step::kHoldState, host_.process(), order_.vm, order_.job);
-    statistics_ = release_.statistics;
-    status_ = pb::TRANSFER_HOLDS_STATE;
-    return say(status_);
+  } else {
+    host_.checker().job_step(handover::Step::kHoldAll, host_.process(), order_.vm, order_.job);
   }
-  host_.checker().job_step(handover::Step::kHoldAll, host_.process(), order_.vm, order_.job);
-  status_ = pb::TRANSFER_HOLDS_ALL;
-  statistics_ = release_.statistics;
-  say(pb::TRANSFER_HOLDS_ALL);
-}
-
-bool Receiver::matches() const {
-  return counts_ == release_.device.write_counts;
+  status_ = following_ ? pb::TRANSFER_HOLDS_STATE : pb::TRANSFER_HOLDS_ALL;
+  say(status_);
 }
 
 Duration Receiver::time_before_resume() const {
@@ -149,15 +142,11 @@ void Receiver::note_pages_here() {
 
 void Receiver::begin_check() {
   const auto time = static_cast<Duration>(counts_.size() / kPagesCheckedPerMillisecond + 1);
-  host_.later(time * kMillisecond,
-              [host = &host_, vm = order_.vm, job = order_.job, attempt = order_.attempt] {
-                Receiver* receiver = host->receiver(vm, job, attempt);
-                if (receiver != nullptr) receiver->verified();
-              });
+  later(time * kMillisecond, &Receiver::verified);
 }
 
 void Receiver::verified() {
-  const bool match = matches();
+  const bool match = counts_ == release_.device.write_counts;
   host_.checker().tell(history::ImageVerified{host_.self(), order_.vm, order_.job, match});
   if (!match) host_.progress_audit().memory_damaged(order_.vm, device().boot_id);
   status_ = pb::TRANSFER_VERIFIED;

@@ -60,7 +60,8 @@ class Receiver {
   void resumed();
 
  private:
-  bool matches() const;
+  // Takes the step after the delay, unless this attempt is over by then.
+  void later(Duration delay, std::function<void(Receiver&)> step);
   void begin_check();
   void verified();
   void note_pages_here();
