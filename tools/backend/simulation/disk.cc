@@ -186,8 +186,7 @@ void Disk::begin() {
   Duration duration = 0;
   Postponed::Added added;
   if (synced) {
-    const auto span = static_cast<std::uint64_t>(quality_.sync_max - quality_.sync_min);
-    duration = quality_.sync_min + static_cast<Duration>(random_.below(span + 1));
+    duration = random_.duration(quality_.sync_min, quality_.sync_max + 1);
     added = rules_.added(random_);
   }
   syncs_.at(queue_, queue_.now() + duration, std::move(added), [this, openings = openings_] {

@@ -217,8 +217,7 @@ bool Network::strikes(const Link& link, Does does, Traffic traffic) {
 }
 
 Duration Network::draw_delay(Duration from, Duration to) {
-  const auto span = static_cast<std::uint64_t>(std::max(to, from) - from);
-  return from + static_cast<Duration>(random_.below(span + 1));
+  return random_.duration(from, std::max(to, from) + 1);
 }
 
 Duration Network::usual_time(Ends ends) {

@@ -1,6 +1,7 @@
 #include "tools/backend/simulation/process.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "cluster/base/incarnation.h"
@@ -15,12 +16,13 @@ constexpr Duration kFarewell = 200 * kMillisecond;
 
 constexpr std::uint64_t kTicksAtOnceMax = 1'000;
 
-template <typename... Visitors>
-struct Overloaded : Visitors... {
-  using Visitors::operator()...;
-};
-template <typename... Visitors>
-Overloaded(Visitors...) -> Overloaded<Visitors...>;
+// Returns a function that performs the action, unless the process no longer exists by then.
+template <typename Action>
+auto while_alive(Process& process, Action action) {
+  return [weak = process.weak_from_this(), action = std::move(action)] {
+    if (const std::shared_ptr<Process> alive = weak.lock()) action();
+  };
+}
 
 std::uint64_t number(Time time) {
   return static_cast<std::uint64_t>(time);
@@ -105,9 +107,7 @@ void Process::post(std::function<void()> action) {
 void Process::deliver(const Event& event) {
   if (!has_service_) return;
   if (!is_held()) return receive(event);
-  postponed_.push_back([weak = weak_from_this(), event] {
-    if (const std::shared_ptr<Process> alive = weak.lock()) alive->deliver(event);
-  });
+  postponed_.push_back(while_alive(*this, [this, event] { deliver(event); }));
 }
 
 void Process::ask(const pb::Request& request, Replied replied) {
@@ -138,12 +138,11 @@ void Process::cont() {
 // The loop stands still; guests and transfers, which have threads of their own, do not.
 void Process::hang(Duration duration) {
   is_hung_ = true;
-  world_.queue.after(duration, [weak = weak_from_this()] {
-    const std::shared_ptr<Process> alive = weak.lock();
-    if (alive == nullptr) return;
-    alive->is_hung_ = false;
-    alive->go_on();
-  });
+  const auto wake = [this] {
+    is_hung_ = false;
+    go_on();
+  };
+  world_.queue.after(duration, while_alive(*this, wake));
 }
 
 void Process::go_on() {
@@ -188,9 +187,7 @@ void Process::leave(Leaving leaving) {
 void Process::end_in_time() {
   const Duration rest = farewell_until_ + world_.machine.stop_delay - world_.queue.now();
   if (rest <= 0) return world_.ended(member_->self());
-  world_.queue.after(std::min(rest, kFarewell), [weak = weak_from_this()] {
-    if (const std::shared_ptr<Process> alive = weak.lock()) alive->end_in_time();
-  });
+  world_.queue.after(std::min(rest, kFarewell), while_alive(*this, [this] { end_in_time(); }));
 }
 
 // ---- A step -------------------------------------------------------------------------------------
@@ -214,8 +211,7 @@ void Process::receive(const Event& event) {
   if (is_heartbeat(event)) return step(event);
   std::vector<fault::Passage> passed =
       fault::passages(fault::carried(*member_, event), fault::Stage::kOnReceive);
-  for (fault::Passage& one : fault::passages(*member_, event, rounds_))
-    passed.push_back(std::move(one));
+  std::ranges::move(fault::passages(*member_, event, rounds_), std::back_inserter(passed));
   if (passed.empty()) return step(event);
   at_points(passed, [this, event](const Passing& passing) {
     const auto* report = std::get_if<TransferReport>(&event);
@@ -244,11 +240,8 @@ void Process::step(const Event& event) {
   if (member_->is_failed() && !is_ending_) {
     is_ending_ = true;
     const Time end = world_.machine.clock.when(member_->lease_until());
-    world_.queue.at(std::max(world_.queue.now(), end), [weak = weak_from_this()] {
-      if (const std::shared_ptr<Process> alive = weak.lock()) {
-        alive->world_.ended(alive->member_->self());
-      }
-    });
+    world_.queue.at(std::max(world_.queue.now(), end),
+                    while_alive(*this, [this] { world_.ended(member_->self()); }));
   }
   perform(work);
 }
@@ -302,9 +295,8 @@ void Process::hand_over(Effects& effects) {
 
 void Process::write(const std::shared_ptr<Work>& work) {
   std::vector<fault::Passage> passed = fault::passages(work->leading, fault::Stage::kBeforePersist);
-  for (fault::Passage& one : fault::passages(work->following, fault::Stage::kBeforePersist)) {
-    passed.push_back(std::move(one));
-  }
+  std::ranges::move(fault::passages(work->following, fault::Stage::kBeforePersist),
+                    std::back_inserter(passed));
   at_points(passed, [this, work](const Passing& passing) {
     if (passing.error) disk_->fail_writes(*passing.error);
     submit(*work);
@@ -325,21 +317,16 @@ void Process::submit(Work& work) {
 
 void Process::perform_after(std::vector<After>& after) {
   for (After& item : after) {
-    std::visit(Overloaded{
-                   [this](pb::PeerMessage& message) { world_.send(std::move(message)); },
-                   [this](ReplyToClient& reply) {
-                     const auto found = replied_.extract(reply.token);
-                     if (found.empty()) return;
-                     // The client is somewhere else: it does not act inside this step.
-                     world_.queue.after(0, [replied = std::move(found.mapped()),
-                                            answer = reply.reply] { replied(answer); });
-                   },
-                   [this](ReadAllowed& allowed) {
-                     const auto found = read_answered_.extract(allowed.token);
-                     if (!found.empty()) found.mapped()(static_cast<Code>(allowed.code));
-                   },
-               },
-               item);
+    if (auto* message = std::get_if<pb::PeerMessage>(&item)) {
+      world_.send(std::move(*message));
+    } else if (const auto* allowed = std::get_if<ReadAllowed>(&item)) {
+      const auto found = read_answered_.extract(allowed->token);
+      if (!found.empty()) found.mapped()(static_cast<Code>(allowed->code));
+    } else if (const auto found = replied_.extract(std::get<ReplyToClient>(item).token)) {
+      // The client is somewhere else: it does not act inside this step.
+      world_.queue.after(0, std::bind_front(std::move(found.mapped()),
+                                            std::get<ReplyToClient>(item).reply));
+    }
   }
 }
 
@@ -349,17 +336,15 @@ void Process::written(std::uint64_t sequence) {
   for (const Waiting& waiting : waiting_) {
     if (waiting.sequence > sequence) break;
     for (const auto* carried : {&waiting.leading, &waiting.following}) {
-      for (fault::Passage& one : fault::passages(*carried, fault::Stage::kAfterPersist)) {
-        passed.push_back(std::move(one));
-      }
+      std::ranges::move(fault::passages(*carried, fault::Stage::kAfterPersist),
+                        std::back_inserter(passed));
     }
   }
   at_points(passed, [this, sequence](const Passing&) {
     step(Persisted{sequence});
-    post([weak = weak_from_this(), sequence] {
-      const std::shared_ptr<Process> alive = weak.lock();
-      if (alive != nullptr && !alive->is_gone_) alive->perform_waiting(sequence);
-    });
+    post(while_alive(*this, [this, sequence] {
+      if (!is_gone_) perform_waiting(sequence);
+    }));
   });
 }
 

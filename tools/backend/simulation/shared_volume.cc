@@ -129,7 +129,7 @@ void SharedVolume::ask(NodeId from, Incarnation writer, pb::VolumeRequest&& requ
 
 void SharedVolume::arrive(Pending question) {
   question->starts = starts_;
-  const Duration sync = kSyncMin + static_cast<Duration>(random_.below(kSyncMax - kSyncMin + 1));
+  const Duration sync = random_.duration(kSyncMin, kSyncMax + 1);
   busy_until_ = std::min(std::max(queue_.now(), busy_until_) + sync, queue_.now() + kLongestQueue);
   queue_.at(busy_until_,
             [this, question] { when_not_stalled([this, question] { perform(question); }); });

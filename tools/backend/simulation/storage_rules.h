@@ -41,9 +41,8 @@ class StorageRules {
     Postponed::Added added;
     for (const auto& [id, rule] : rules_) {
       if (rule.does != fault::Effect::kSlowSyncs) continue;
-      const Duration span = std::max(rule.delay_max, rule.delay_min) - rule.delay_min;
-      const auto drawn = random.below(static_cast<std::uint64_t>(span) + 1);
-      added.emplace_back(id, rule.delay_min + static_cast<Duration>(drawn));
+      const Duration longest = std::max(rule.delay_max, rule.delay_min);
+      added.emplace_back(id, random.duration(rule.delay_min, longest + 1));
     }
     return added;
   }

@@ -202,9 +202,7 @@ void World::report_death(NodeId node, const Process& gone) {
                           gone.was_asked_to_leave(), is_on(node)};
   for (const NodeId told : nodes_) {
     if (told == node) continue;
-    const Duration delay =
-        kLauncherMin + static_cast<Duration>(random_.below(kLauncherMax - kLauncherMin));
-    queue_.after(delay, [this, told, death] {
+    queue_.after(random_.duration(kLauncherMin, kLauncherMax), [this, told, death] {
       if (Process* running = process(told)) running->deliver(death);
     });
   }

@@ -30,7 +30,10 @@ Writer::Writer(World& world, std::uint64_t seed, ObjectKind kind, std::string ob
 void Writer::act() {
   if (is_stopping_) return;
   if (random_.below(4) == 0) {
-    client_.read([this](const ClusterState& state) { check_and_go_on(state); });
+    client_.read([this](const ClusterState& state) {
+      check(state);
+      next();
+    });
   } else {
     write();
   }
@@ -59,11 +62,6 @@ void Writer::write() {
 void Writer::check(const ClusterState& state) {
   world_.checker().tell(
       history::ReadSaw{register_, to_text(state.property(kind_, object_, "Description"))});
-}
-
-void Writer::check_and_go_on(const ClusterState& state) {
-  check(state);
-  next();
 }
 
 void Writer::next() {

@@ -33,7 +33,6 @@ class Writer {
  private:
   void act();
   void write();
-  void check_and_go_on(const ClusterState& state);
   void next();
 
   World& world_;
