@@ -24,11 +24,8 @@ bool is_own_end(std::string_view line) {
 }
 
 void look_through(NodeId node, const fs::path& log, std::vector<history::Complaint>& found) {
-  const std::optional<std::string> text = read_file(log);
-  if (!text) return;
-  std::istringstream lines(*text);
-  std::string line;
-  while (std::getline(lines, line)) {
+  std::istringstream lines(read_file(log).value_or(""));
+  for (std::string line; std::getline(lines, line);) {
     if (is_complaint(line)) {
       found.push_back({node, log.filename().string() + " says \"" + line + "\""});
     }

@@ -62,8 +62,7 @@ std::vector<Observed> read_observed(const ClusterDirectory& directory) {
     });
     if (error) fail(*error);
   }
-  std::stable_sort(observed.begin(), observed.end(),
-                   [](const Observed& one, const Observed& other) { return one.at < other.at; });
+  std::ranges::stable_sort(observed, {}, &Observed::at);
   return observed;
 }
 
@@ -181,9 +180,7 @@ std::string RecordedCluster::crash_of(const handover::Process& process) const {
     const pb::Observation what = seen.what.open();
     if (!is_end_of(what.process_ended(), process)) continue;
     const int signal = static_cast<int>(what.process_ended().signal());
-    const bool is_bug =
-        std::find(kSignalsOfBugs.begin(), kSignalsOfBugs.end(), signal) != kSignalsOfBugs.end();
-    return is_bug ? ::strsignal(signal) : "";
+    return std::ranges::count(kSignalsOfBugs, signal) != 0 ? ::strsignal(signal) : "";
   }
   return "";
 }
@@ -204,10 +201,8 @@ RecordedCluster read_recorded_cluster(const ClusterDirectory& directory) {
   }
   require_whole(cluster);
   cluster.imported = imported_state(cluster.recordings.front());
-  cluster.began_at = std::numeric_limits<Time>::max();
-  for (const Recording& recording : cluster.recordings) {
-    cluster.began_at = std::min(cluster.began_at, recording.started_at());
-  }
+  cluster.began_at =
+      std::ranges::min_element(cluster.recordings, {}, &Recording::started_at)->started_at();
   if (!cluster.observed.empty()) {
     cluster.began_at = std::min(cluster.began_at, cluster.observed.front().at);
   }

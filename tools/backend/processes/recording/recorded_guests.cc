@@ -1,13 +1,8 @@
 #include "tools/backend/processes/recording/recorded_guests.h"
 
+#include "cluster/state/vm_row.h"
+
 namespace failsim::cli {
-namespace {
-
-Epoch epoch_of(const pb::Epoch& epoch) {
-  return {epoch.recovery(), epoch.counter()};
-}
-
-}  // namespace
 
 handover::Process RecordedGuests::service_of(const handover::Process& boot) const {
   const auto found = services_.find(boot);
@@ -67,23 +62,12 @@ void RecordedGuests::happened(const handover::Process& boot, const pb::Observati
       site.transfers.erase(transfer);
     }
   } else if (observation.has_round_ended()) {
-    round_ended(process.node, observation.round_ended());
+    const auto& round = observation.round_ended();
+    checker_.tell(history::RoundEnded{process.node, round.vm(), round.job(), round.attempt(),
+                                      round.round(), round.max_rounds(), round.bytes_sent(),
+                                      round.dirty_bytes(), round.is_decided(),
+                                      static_cast<PrecopyDecision>(round.decision())});
   }
-}
-
-void RecordedGuests::round_ended(NodeId node, const pb::Observation::RoundEnded& round) {
-  history::RoundEnded ended;
-  ended.node = node;
-  ended.vm = round.vm();
-  ended.job = round.job();
-  ended.attempt = round.attempt();
-  ended.round = round.round();
-  ended.max_rounds = round.max_rounds();
-  ended.bytes_sent = round.bytes_sent();
-  ended.dirty_bytes = round.dirty_bytes();
-  ended.is_decided = round.is_decided();
-  ended.decision = static_cast<PrecopyDecision>(round.decision());
-  checker_.tell(ended);
 }
 
 // A quantum that began after the lease is executed time, whatever was granted.

@@ -59,7 +59,6 @@ class RecordedGuests {
   };
 
   handover::Process service_of(const handover::Process& boot) const;
-  void round_ended(NodeId node, const pb::Observation::RoundEnded& round);
   void record(const std::string& vm, const Epoch& epoch, std::uint64_t counter,
               const handover::Process& writer);
 

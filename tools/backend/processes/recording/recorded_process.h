@@ -65,6 +65,7 @@ class RecordedProcess {
   const handover::Process& process() const { return process_; }
   // Returns the first incarnation since the computer booted.
   Incarnation boot() const { return boot_; }
+  Time started_at() const { return recording_.started_at(); }  // by the kernel's clock
   // By the kernel's clock: of the next step; nothing when the last is taken.
   std::optional<Time> next_at() const;
   // True once the store is opened and until it has ended.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include <boost/json/value_from.hpp>
+
 #include "cluster/base/unicode.h"
 #include "cluster/effects_hash.h"
 #include "cluster/event/sentence.h"
@@ -67,12 +69,6 @@ std::string sentences_of(const Member& member, const Effects& effects) {
   return as_one_line(text);
 }
 
-json::array lines_of(const Effects& effects) {
-  json::array lines;
-  for (const std::string& line : effects_lines(effects)) lines.push_back(json::string(line));
-  return lines;
-}
-
 }  // namespace
 
 json::object replay(const Recording& recording, const ReplayOptions& options,
@@ -109,7 +105,7 @@ json::object replay(const Recording& recording, const ReplayOptions& options,
                               {"event", event_text(step.event)},
                               {"recorded_hash", history::hexadecimal(*step.effects_hash)},
                               {"replayed_hash", history::hexadecimal(hash)},
-                              {"replayed_effects", lines_of(effects)}};
+                              {"replayed_effects", json::value_from(effects_lines(effects))}};
   }
   if (options.lines != nullptr) *options.lines << std::flush;
   json::object end = state_of(member);

@@ -30,12 +30,10 @@ Retelling::Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen,
         }
         return nodes;
       }()) {
-  for (const Recording& recording : cluster_.recordings) to_start_.push_back(&recording);
-  std::stable_sort(to_start_.begin(), to_start_.end(),
-                   [](const Recording* one, const Recording* other) {
-                     return one->started_at() < other->started_at();
-                   });
-  for (const Recording* recording : to_start_) {
+  std::vector<const Recording*> by_start;
+  for (const Recording& recording : cluster_.recordings) by_start.push_back(&recording);
+  std::ranges::stable_sort(by_start, {}, &Recording::started_at);
+  for (const Recording* recording : by_start) {
     const handover::Process process{recording->config().self, recording->config().incarnation};
     processes_.emplace_back(*recording, cluster_.began_at, !cluster_.crash_of(process).empty(),
                             writes_);
@@ -48,9 +46,7 @@ Retelling::Retelling(const RecordedCluster& cluster, std::vector<SeenFact> seen,
       last_quanta_.push_back({observed.what.open().guest_stops().last_quantum_ns(), &observed});
     }
   }
-  std::stable_sort(
-      last_quanta_.begin(), last_quanta_.end(),
-      [](const LastQuantum& one, const LastQuantum& other) { return one.at < other.at; });
+  std::ranges::stable_sort(last_quanta_, {}, &LastQuantum::at);
   form();
 }
 
@@ -108,7 +104,7 @@ bool Retelling::tell_next(Time until) {
     });
   }
   if (next_start_ < processes_.size()) {
-    offer(to_start_[next_start_]->started_at(), [this] { start(processes_[next_start_++]); });
+    offer(processes_[next_start_].started_at(), [this] { start(processes_[next_start_++]); });
   }
   for (RecordedProcess& process : processes_) {
     if (!process.is_running() || !process.next_at()) continue;

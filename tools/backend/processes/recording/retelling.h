@@ -72,9 +72,8 @@ class Retelling {
   RecordedFaults faults_;
   RecordedMail mail_;
   RecordedWrites writes_;
-  std::deque<RecordedProcess> processes_;
+  std::deque<RecordedProcess> processes_;  // by the time of their start
   std::map<NodeId, RecordedProcess*> computers_;  // those that are on, with their latest service
-  std::deque<const Recording*> to_start_;  // by time; the same places in processes_
   std::vector<LastQuantum> last_quanta_;   // by time
   std::size_t next_start_ = 0;
   std::size_t next_observed_ = 0;
