@@ -52,20 +52,25 @@ std::optional<std::string> strangeness_of(const fs::path& path) {
 
 }  // namespace
 
+std::optional<std::string> read_to_end(int descriptor) {
+  std::string content;
+  char buffer[16384];
+  ssize_t got = 0;
+  while ((got = TEMP_FAILURE_RETRY(::read(descriptor, buffer, sizeof buffer))) > 0) {
+    content.append(buffer, static_cast<std::size_t>(got));
+  }
+  return got < 0 ? std::nullopt : std::optional(std::move(content));
+}
+
 std::optional<std::string> read_file(const fs::path& path) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) {
     if (errno == ENOENT || errno == ENOTDIR) return std::nullopt;
     fail_errno("Reading " + path.string() + " failed", "Check the permissions there.");
   }
-  std::string content;
-  char buffer[16384];
-  ssize_t got = 0;
-  while ((got = ::read(file, buffer, sizeof buffer)) > 0) {
-    content.append(buffer, static_cast<std::size_t>(got));
-  }
+  std::optional<std::string> content = read_to_end(file);
   ::close(file);
-  if (got < 0) fail_errno("Reading " + path.string() + " failed", "Check the disk.");
+  if (!content) fail_errno("Reading " + path.string() + " failed", "Check the disk.");
   return content;
 }
 

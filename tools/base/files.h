@@ -11,6 +11,9 @@ namespace failsim::cli {
 
 namespace fs = std::filesystem;
 
+// Reads until the end of a file or a pipe. After an error, it returns nothing with errno set.
+std::optional<std::string> read_to_end(int descriptor);
+
 // Nothing if the file is not there; any other reason is a Failure.
 std::optional<std::string> read_file(const fs::path& path);
 // The same of a file that is believed: one that another user has made, or a link, is a Failure.

@@ -115,12 +115,7 @@ Result<Finished> run_and_capture(const std::vector<std::string>& command, Place 
   if (::pipe2(channel, O_CLOEXEC) != 0) return not_started();
   const pid_t child = start_child(command, channel[1], input, place);
   ::close(channel[1]);
-  std::string printed;
-  char buffer[4096];
-  for (ssize_t got = 0;
-       (got = TEMP_FAILURE_RETRY(::read(channel[0], buffer, sizeof buffer))) > 0;) {
-    printed.append(buffer, static_cast<std::size_t>(got));
-  }
+  const std::string printed = read_to_end(channel[0]).value_or("");
   ::close(channel[0]);
   int status = 0;
   if (child < 0 || TEMP_FAILURE_RETRY(::waitpid(child, &status, 0)) != child) return not_started();

@@ -9,6 +9,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "storage/posix_file.h"
 #include "storage/write_ahead_log.h"
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
@@ -39,33 +40,11 @@ std::optional<fs::path> newest(const fs::path& store, std::string_view extension
   return found;
 }
 
-class OpenFile {
- public:
-  explicit OpenFile(const fs::path& path) : fd_(::open(path.c_str(), O_RDWR | O_CLOEXEC)) {
-    if (fd_ < 0) fail_errno("Opening " + path.string() + " failed", "Check its directory.");
-  }
-  OpenFile(const OpenFile&) = delete;
-  OpenFile& operator=(const OpenFile&) = delete;
-  ~OpenFile() { ::close(fd_); }
-
-  void flip(std::uint64_t offset) const {
-    unsigned char byte = 0;
-    const auto at = static_cast<off_t>(offset);
-    bool is_done = ::pread(fd_, &byte, 1, at) == 1;
-    byte ^= kBit;
-    is_done = is_done && ::pwrite(fd_, &byte, 1, at) == 1;
-    if (!is_done) fail_errno("Corrupting a byte of the cluster database failed", "Check the disk.");
-  }
-  void append(std::string_view bytes) const {
-    const off_t end = ::lseek(fd_, 0, SEEK_END);
-    if (end < 0 || ::write(fd_, bytes.data(), bytes.size()) != static_cast<ssize_t>(bytes.size())) {
-      fail_errno("Writing to the cluster database failed", "Check the disk.");
-    }
-  }
-
- private:
-  int fd_;
-};
+FileDescriptor open_for_damage(const fs::path& path) {
+  FileDescriptor file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (file.get() < 0) fail_errno("Opening " + path.string() + " failed", "Check its directory.");
+  return file;
+}
 
 [[noreturn]] void fail_missing(const fs::path& store, const std::string& what) {
   fail(Code::kInvalidState, "The cluster database in " + store.string() + " has " + what + ".",
@@ -87,7 +66,14 @@ StoreBit choose_bit(const fs::path& store, StorePart part) {
 }
 
 void flip(const StoreBit& bit) {
-  if (fs::exists(bit.file)) OpenFile(bit.file).flip(bit.offset);
+  if (!fs::exists(bit.file)) return;
+  const FileDescriptor file = open_for_damage(bit.file);
+  const auto at = static_cast<off_t>(bit.offset);
+  unsigned char byte = 0;
+  const bool is_read = ::pread(file.get(), &byte, 1, at) == 1;
+  byte ^= kBit;
+  if (is_read && ::pwrite(file.get(), &byte, 1, at) == 1) return;
+  fail_errno("Corrupting a byte of the cluster database failed", "Check the disk.");
 }
 
 // A header that announces a whole record of 100 bytes, and 20 of them.
@@ -95,7 +81,11 @@ void tear_log(const fs::path& store) {
   const auto file = newest(store, ".log");
   if (!file) fail_missing(store, "no log");
   constexpr std::string_view kHeader("\x12\x34\x56\x78\x64\x00\x01", 7);
-  OpenFile(*file).append(std::string(kHeader) + std::string(20, 'x'));
+  const std::string bytes = std::string(kHeader) + std::string(20, 'x');
+  const FileDescriptor log = open_for_damage(*file);
+  if (::lseek(log.get(), 0, SEEK_END) < 0 ||
+      ::write(log.get(), bytes.data(), bytes.size()) != std::ssize(bytes))
+    fail_errno("Writing to the cluster database failed", "Check the disk.");
 }
 
 void rotate_stores(const std::vector<fs::path>& stores) {

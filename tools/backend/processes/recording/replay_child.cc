@@ -12,9 +12,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "storage/posix_file.h"
 #include "tools/backend/processes/recording/replay.h"
 #include "tools/backend/processes/recording/replay_text.h"
 #include "tools/base/errors.h"
+#include "tools/base/files.h"
 #include "tools/base/spawn.h"
 
 namespace failsim::cli {
@@ -44,27 +46,8 @@ class SharedNumber {
   const rlimit no_core{0, 0};
   ::setrlimit(RLIMIT_CORE, &no_core);
   ::signal(SIGINT, SIG_DFL);
-  std::string text = json::serialize(replay(recording, options, under_way));
-  std::string_view rest = text;
-  while (!rest.empty()) {
-    const ssize_t written = ::write(channel, rest.data(), rest.size());
-    if (written < 0 && errno != EINTR) ::_exit(kExitFailed);
-    if (written > 0) rest.remove_prefix(static_cast<std::size_t>(written));
-  }
-  ::_exit(0);
-}
-
-std::string read_all(int channel) {
-  std::string text;
-  char buffer[4096];
-  while (true) {
-    const ssize_t got = ::read(channel, buffer, sizeof buffer);
-    if (got < 0 && errno == EINTR) continue;
-    if (got <= 0) break;
-    text.append(buffer, static_cast<std::size_t>(got));
-  }
-  ::close(channel);
-  return text;
+  const std::string text = json::serialize(replay(recording, options, under_way));
+  ::_exit(append_all(FileDescriptor(channel), "a pipe", text) ? kExitFailed : 0);
 }
 
 // The recorded process went the same way if its recording ends in this step, too.
@@ -99,10 +82,10 @@ json::object replay_in_child(const Recording& recording, const ReplayOptions& op
     run_child(recording, options, under_way.value(), channel[1]);
   }
   ::close(channel[1]);
-  const std::string text = read_all(channel[0]);
+  const std::string text = read_to_end(channel[0]).value_or("");
+  ::close(channel[0]);
   int status = 0;
-  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-  }
+  TEMP_FAILURE_RETRY(::waitpid(child, &status, 0));
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) {
     return parse_object(text).value_or(json::object{});
   }
