@@ -3,7 +3,7 @@
 
 #include "tests/e2e/running_cluster.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/store_dump.h"
+#include "tools/backend/operations/store_content.h"
 
 namespace failsim::test {
 namespace {

@@ -38,7 +38,6 @@ add_library(launcher STATIC
   operations/rest.cc
   operations/snapshot.cc
   operations/store_content.cc
-  operations/store_dump.cc
   operations/supervised_cluster.cc
   processes/cluster_network.cc
   processes/evidence.cc

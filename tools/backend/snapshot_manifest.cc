@@ -7,7 +7,7 @@
 #include "cluster/raft/checksum.h"
 #include "storage/posix_file.h"
 #include "tools/backend/client/directory.h"
-#include "tools/backend/operations/store_dump.h"
+#include "tools/backend/operations/store_content.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli {

@@ -9,7 +9,6 @@
 #include "cluster/state/object_name.h"
 #include "tools/backend/client/computers.h"
 #include "tools/backend/operations/store_content.h"
-#include "tools/backend/operations/store_dump.h"
 #include "tools/cli/listing.h"
 
 namespace failsim::cli {

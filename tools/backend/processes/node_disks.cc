@@ -8,7 +8,7 @@
 #include "storage/store.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
-#include "tools/backend/operations/store_dump.h"
+#include "tools/backend/operations/store_content.h"
 #include "tools/base/draft.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
