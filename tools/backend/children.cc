@@ -16,14 +16,11 @@
 #include "tools/base/spawn.h"
 
 namespace failsim::cli {
-namespace {
 
 void wait_until_stopped_or_ended(pid_t process) {
   siginfo_t ignored;
   ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
 }
-
-}  // namespace
 
 std::uint32_t random_instance() {
   std::uint32_t instance = 0;
@@ -66,21 +63,15 @@ const Child& Children::start(Child child, const std::vector<std::string>& comman
 
 const Child& Children::start_volume() {
   make_directories(directory_.volume());
-  Child child;
-  child.name = "volume";
-  child.log = directory_.volume_log();
-  return start(std::move(child),
+  return start({.name = "volume", .log = directory_.volume_log()},
                {program_.string(), "volume", "--dir", directory_.volume().string(), "--listen",
                 description_.volume_address() + ":" + std::to_string(kVolumePort), "--record-limit",
                 std::to_string(description_.record_limit_bytes)});
 }
 
 const Child& Children::start_node(std::uint32_t node, Start how, bool waits) {
-  Child child;
-  child.name = node_name(node);
-  child.node = node;
+  Child child{.name = node_name(node), .node = node, .log = directory_.node_log(node)};
   child.instance = reserved_instance(directory_, node).value_or(random_instance());
-  child.log = directory_.node_log(node);
   std::vector<std::string> command = {
       program_.string(), "run",
       "--dir",           directory_.node(node).string(),
@@ -113,13 +104,9 @@ const Child& Children::start_node(std::uint32_t node, Start how, bool waits) {
 }
 
 const Child& Children::start_gateway(const node::Endpoint& at, std::uint64_t sandbox_memory) {
-  Child child;
-  child.name = "gateway";
-  child.node = kGatewayChild;
-  child.log = directory_.winrm_log();
-  return start(std::move(child), {remote_executable().string(), "winrm", "--dir",
-                                  directory_.path().string(), "--listen", at.text(),
-                                  "--sandbox-memory", std::to_string(sandbox_memory)});
+  return start({.name = "gateway", .node = kGatewayChild, .log = directory_.winrm_log()},
+               {remote_executable().string(), "winrm", "--dir", directory_.path().string(),
+                "--listen", at.text(), "--sandbox-memory", std::to_string(sandbox_memory)});
 }
 
 bool Children::does_volume_listen() const {
@@ -179,24 +166,17 @@ bool Children::is_any_alive(bool volume) const {
   });
 }
 
-const Child* Children::node(std::uint32_t node) const {
-  const auto found = std::find_if(children_.begin(), children_.end(),
-                                  [&](const Child& child) { return child.node == node; });
-  return found == children_.end() ? nullptr : &*found;
-}
-
 std::optional<pid_t> Children::process_of(const std::string& name) const {
   const auto found = std::find_if(children_.rbegin(), children_.rend(),
                                   [&](const Child& child) { return child.name == name; });
   return found == children_.rend() ? std::nullopt : std::optional(found->pid);
 }
 
-RunningProcesses Children::running() const {
-  RunningProcesses running;
-  running.supervisor = *mark_of(::getpid());
+std::vector<RunningChild> Children::running() const {
+  std::vector<RunningChild> running;
   for (const Child& child : children_) {
     if (child.node == kGatewayChild) continue;
-    running.children.push_back({child.name, child.mark, child.instance});
+    running.push_back({child.name, child.mark, child.instance});
   }
   return running;
 }

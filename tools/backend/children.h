@@ -27,10 +27,10 @@ struct Child {
   std::string name;
   std::uint32_t node = 0;  // 0 = the volume
   pid_t pid = 0;
-  ProcessMark mark;
+  ProcessMark mark = {};
   std::uint32_t instance = 0;
-  fs::path log;
-  std::chrono::steady_clock::time_point started;
+  fs::path log = {};
+  std::chrono::steady_clock::time_point started = {};
 };
 
 // Returns a new instance for a node, which is never 0.
@@ -39,6 +39,9 @@ std::uint32_t random_instance();
 // These return lines for the log of the supervisor.
 std::string start_sentence(const Child& child);
 std::string crash_loop_sentence(const Child& child);
+
+// Waits until a child of this process is frozen or has ended. It does not reap the child.
+void wait_until_stopped_or_ended(pid_t process);
 
 // Where a node serves other machines, when node-1 does so at `first`.
 node::Endpoint outside_of(const node::Endpoint& first, std::uint32_t node);
@@ -84,13 +87,11 @@ class Children {
   bool empty() const { return children_.empty(); }
   bool is_any_node_alive() const { return is_any_alive(false); }
   bool is_volume_alive() const { return is_any_alive(true); }
-  // Null if there is none that is not reaped.
-  const Child* node(std::uint32_t node) const;
   // The newest process of "node-K" or "volume" that is not reaped; until then one that was killed
   // may still have its files.
   std::optional<pid_t> process_of(const std::string& name) const;
-  // All of them but the gateway, and this very process.
-  RunningProcesses running() const;
+  // Returns all of them but the gateway.
+  std::vector<RunningChild> running() const;
 
  private:
   const Child& start(Child child, const std::vector<std::string>& command, int listener = -1);

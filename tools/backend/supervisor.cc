@@ -4,7 +4,6 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <ctime>
 #include <iostream>
 #include <thread>
 
@@ -17,6 +16,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/base/time_text.h"
 #include "node/journal/action_journal.h"
 #include "storage/posix_file.h"
 #include "tools/backend/birth.h"
@@ -27,6 +27,7 @@
 #include "tools/backend/gateway.h"
 #include "tools/backend/keeper_signals.h"
 #include "tools/backend/machine_commands.h"
+#include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/owned_files.h"
 #include "tools/backend/readiness.h"
 #include "tools/backend/ready_file.h"
@@ -561,11 +562,7 @@ void Supervisor::close_down() {
 }
 
 void Supervisor::say(const std::string& text) const {
-  const std::time_t now = std::time(nullptr);
-  std::tm utc = {};
-  ::gmtime_r(&now, &utc);
-  char stamp[32];
-  std::strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%SZ", &utc);
+  const std::string stamp = node::rfc3339_utc(system_time_ns()).substr(0, 19) + "Z";  // no fraction
   std::cerr.clear();  // A full disk may have failed an earlier line.
   std::cerr << stamp << " supervisor: " << options_.directory.names().in_message(text) << "\n"
             << std::flush;

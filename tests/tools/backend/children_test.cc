@@ -44,7 +44,7 @@ TEST_F(ChildrenTest, ANodeThatWasKilledHasAProcessUntilItIsReaped) {
   EXPECT_EQ(ended->child.name, "node-1");
   EXPECT_EQ(WTERMSIG(ended->status), SIGKILL);
   EXPECT_FALSE(children_.process_of("node-1"));
-  EXPECT_EQ(children_.node(1), nullptr);
+  EXPECT_TRUE(children_.empty());
 }
 
 TEST_F(ChildrenTest, TheNewestProcessIsTheOneOfANode) {

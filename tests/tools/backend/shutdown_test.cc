@@ -20,7 +20,7 @@ class ShutdownTest : public testing::Test {
   ShutdownTest() {
     children_.start_volume();
     children_.start_node(1);
-    started_ = children_.running();
+    started_.children = children_.running();
   }
 
   // Waits for its end; the status of it.

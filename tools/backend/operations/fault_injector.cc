@@ -368,12 +368,9 @@ control::HealthyVotes FaultsOnProcesses::healthy_votes() {
   const json::object quorum = client_.get("/v1/quorum").as_object();
   control::HealthyVotes healthy{
       .voters = {}, .needed = number_in(quorum, "votes_needed"), .is_one_view = true};
-  json::array members = array_in(quorum, "nodes");
-  if (!is_null_in(quorum, "witness")) members.push_back(quorum.at("witness"));
-  for (const json::value& row : members) {
-    const NodeId member = id_of_member(row.as_object());
-    const bool votes =
-        number_in(row.as_object(), "votes") != 0 && flag_in(row.as_object(), "is_present");
+  for (const json::object& row : quorum_members_in(quorum)) {
+    const NodeId member = id_of_member(row);
+    const bool votes = number_in(row, "votes") != 0 && flag_in(row, "is_present");
     if (votes && runs_service(directory, member) && is_responsive(directory, member))
       healthy.voters.insert(member);
   }

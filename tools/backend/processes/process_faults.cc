@@ -14,6 +14,7 @@
 #include "cluster/request/typed.h"
 #include "node/api/answer_faults.h"
 #include "storage/sync_ledger.h"
+#include "tools/backend/children.h"
 #include "tools/backend/client/fault_rows.h"
 #include "tools/base/errors.h"
 #include "tools/base/process.h"
@@ -22,6 +23,7 @@ namespace failsim::cli {
 namespace {
 
 using fault::Effect;
+using std::chrono::nanoseconds;
 
 constexpr std::chrono::milliseconds kLook{20};  // for a victim that is on its way out
 constexpr int kExitStorageFailed = 74;
@@ -63,14 +65,8 @@ void kill_now(pid_t process) {
   ::waitid(P_PID, static_cast<id_t>(process), &ignored, WEXITED | WNOWAIT);
 }
 
-// Returns when the process is frozen or has ended.
-void wait_for_stop(pid_t process) {
-  siginfo_t ignored;
-  ::waitid(P_PID, static_cast<id_t>(process), &ignored, WSTOPPED | WEXITED | WNOWAIT);
-}
-
 void stop(pid_t process) {
-  if (::kill(process, SIGSTOP) == 0) wait_for_stop(process);
+  if (::kill(process, SIGSTOP) == 0) wait_until_stopped_or_ended(process);
 }
 
 // Freezes a process for the lifetime of this object. One that was frozen already stays frozen.
@@ -102,11 +98,6 @@ void let_open(pid_t process, bool is_allowed) {
   ::prlimit(process, RLIMIT_NOFILE, &own, nullptr);
 }
 
-ProcessFaults::Clock::duration clock_duration(Duration duration) {
-  return std::chrono::duration_cast<ProcessFaults::Clock::duration>(
-      std::chrono::nanoseconds(duration));
-}
-
 }  // namespace
 
 json::object ProcessFaults::inject(std::uint64_t id, const std::string& order_line,
@@ -119,7 +110,7 @@ json::object ProcessFaults::inject(std::uint64_t id, const std::string& order_li
   }
   const Duration stall = order.value_or("stall", 0);  // 0: the whole lease
   const Duration lease = stall == 0 ? order.lease : std::min(order.lease, stall);
-  const auto until = outside_.now() + clock_duration(lease);
+  const auto until = outside_.now() + nanoseconds(lease);
   if (healed_.contains(id)) {
     fail(Code::kOperationAborted, "The fault " + std::to_string(id) + " was healed.",
          "Inject it again if you still need it.");
@@ -172,7 +163,7 @@ bool ProcessFaults::before_start(NodeId node) {
 }
 
 void ProcessFaults::after_start(const Victim& started, bool waits) {
-  if (waits) wait_for_stop(started.process);
+  if (waits) wait_until_stopped_or_ended(started.process);
   for (Fault& fault : faults_) {
     const auto victim = std::ranges::find(fault.victims, started.child, &Victim::child);
     if (fault.has_ended || !may_end_node(fault.order) || victim == fault.victims.end()) continue;
@@ -205,7 +196,7 @@ std::vector<ProcessFaults::Victim> ProcessFaults::victims_of(const fault::Order&
 void ProcessFaults::perform(Fault& fault) {
   const fault::Order& order = fault.order;
   if (fault::find_parameter(*order.kind, "every") != nullptr) {
-    fault.next_transition = outside_.now() + clock_duration(order.value("every") / 2);
+    fault.next_transition = outside_.now() + nanoseconds(order.value("every") / 2);
   }
   if (fault::acts_on_power(order.kind->effect)) {
     for (const Victim& victim : fault.victims) {
@@ -421,7 +412,7 @@ bool ProcessFaults::mend_stores(const Fault& fault) {
 
 void ProcessFaults::take_turn(Fault& fault) {
   if (!fault.next_transition || *fault.next_transition > outside_.now()) return;
-  fault.next_transition = outside_.now() + clock_duration(fault.order.value("every") / 2);
+  fault.next_transition = outside_.now() + nanoseconds(fault.order.value("every") / 2);
   fault.is_paused = !fault.is_paused;
   if (fault.is_paused ? undo(fault) : hit_again(fault)) return note(fault, kTurned);
   fault.is_paused = !fault.is_paused;  // It is tried again after half a period.
@@ -487,7 +478,7 @@ bool ProcessFaults::adopt_death_at_point(const Victim& victim) {
     if (noted.process != static_cast<std::uint64_t>(victim.process)) continue;
     const std::string line = (end == End::kKilled ? "kill " : "power-off ") + victim.child +
                              " evidence=silent for=" + exact_duration(noted.duration);
-    const auto until = outside_.now() + clock_duration(noted.duration);
+    const auto until = outside_.now() + nanoseconds(noted.duration);
     add({next_id(), fault::parse_order(line).value(), "failpoint", until, {{victim.child, 0}}});
     if (end == End::kPoweredOff) discard_unsynced(victim);
     return true;
@@ -531,12 +522,10 @@ std::optional<ProcessFaults::Clock::time_point> ProcessFaults::next_look() const
 bool ProcessFaults::child_ended(const std::string& child, pid_t process, int exit_status) {
   const bool died_at_point = adopt_death_at_point({child, process});
   const bool was_failing = failing_.erase(process) > 0 && exit_status == kExitStorageFailed;
-  const bool is_failing_still =
-      std::any_of(faults_.begin(), faults_.end(), [&](const Fault& fault) {
-        return may_end_node(fault.order) && !fault.has_ended &&
-               std::any_of(fault.victims.begin(), fault.victims.end(),
-                           [&](const Victim& victim) { return victim.process == process; });
-      });
+  const bool is_failing_still = std::ranges::any_of(faults_, [process](const Fault& fault) {
+    return may_end_node(fault.order) && !fault.has_ended &&
+           std::ranges::count(fault.victims, process, &Victim::process) != 0;
+  });
   if (restarting_.erase(process) > 0) start_unless_held_down(child);
   // It ended after its lease, which may be later than that of the fault.
   if (was_failing && !is_failing_still) start_unless_held_down(child);

@@ -61,7 +61,7 @@ class ProcessesBackend final : public Backend {
   void note(const incident::ActionNote& note) override { host_.note(note); }
   void use_power(const std::function<void(node::Power&)>& act) override { act(computers_.power()); }
   node::Computers computers() const override { return computers_.statuses(); }
-  std::vector<RunningChild> running() const override { return children_.running().children; }
+  std::vector<RunningChild> running() const override { return children_.running(); }
   void child_ended(const Child& ended, int status) override;
   json::object fault_command(const std::string& name, const json::object& command) override;
   std::optional<json::object> own_command(const std::string& name,
