@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <map>
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "cluster/apply/core_groups.h"
 #include "cluster/base/unicode.h"
 #include "cluster/hardware/stored_json.h"
@@ -26,10 +28,8 @@ using Fields = std::vector<std::string>;  // each "key: value"
 
 std::string indented(const Fields& lines) {
   std::string text;
-  for (const std::string& line : lines) {
-    text += "\n  ";
-    for (const char c : line) text += c == '\n' ? std::string("\n  ") : std::string(1, c);
-  }
+  for (const std::string& line : lines)
+    text += "\n  " + boost::replace_all_copy(line, "\n", "\n  ");
   return text;
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include <boost/algorithm/string/join.hpp>
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/unicode.h"
@@ -15,25 +16,6 @@ namespace failsim::whatif {
 namespace {
 
 namespace json = boost::json;
-
-std::string flow_yaml(const json::value& value) {
-  if (value.is_string()) return scalar(std::string(value.get_string()));
-  if (value.is_primitive()) return json::serialize(value);
-  std::string parts;
-  const auto add = [&parts](const std::string& part) {
-    parts.append(parts.empty() ? "" : ", ").append(part);
-  };
-  if (value.is_array()) {
-    for (const json::value& item : value.get_array()) add(flow_yaml(item));
-    return "[" + parts + "]";
-  }
-  for (const auto& [key, member] : value.get_object()) {
-    const bool is_json = key == kHardwareJson && member.is_string();
-    add(scalar(std::string(key)) + ": " +
-        (is_json ? hardware_yaml(std::string(member.get_string())) : flow_yaml(member)));
-  }
-  return "{" + parts + "}";
-}
 
 // Only a scalar without quotes can be a truth value or a number.
 json::value typed_scalar(const YAML::Node& node) {
@@ -83,6 +65,23 @@ class JsonFromYaml {
 };
 
 }  // namespace
+
+std::string flow_yaml(const json::value& value) {
+  if (value.is_string()) return scalar(std::string(value.get_string()));
+  if (value.is_primitive()) return json::serialize(value);
+  std::vector<std::string> parts;
+  if (value.is_array()) {
+    for (const json::value& item : value.get_array()) parts.push_back(flow_yaml(item));
+    return "[" + boost::join(parts, ", ") + "]";
+  }
+  for (const auto& [key, member] : value.get_object()) {
+    const bool is_json = key == kHardwareJson && member.is_string();
+    parts.push_back(
+        scalar(std::string(key)) + ": " +
+        (is_json ? hardware_yaml(std::string(member.get_string())) : flow_yaml(member)));
+  }
+  return "{" + boost::join(parts, ", ") + "}";
+}
 
 bool is_hardware(const PropertySpec& spec) {
   return spec.name == kHardwareJson || spec.name == kCheckpointsJson;

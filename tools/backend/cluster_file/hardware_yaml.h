@@ -5,12 +5,16 @@
 
 #include <string>
 
+#include <boost/json/value.hpp>
+
 #include "tools/backend/cluster_file/step_builder.h"
 
 namespace failsim::whatif {
 
 bool is_hardware(const PropertySpec& spec);
 
+// Returns any JSON value as YAML on one line.
+std::string flow_yaml(const boost::json::value& value);
 // Returns a mapping on one line. A text that is not a JSON object becomes a string.
 std::string hardware_yaml(const std::string& text);
 

@@ -7,6 +7,7 @@
 #include "cluster/base/unicode.h"
 #include "node/model/records/field_value.h"
 #include "node/model/records/property_views.h"
+#include "tools/backend/cluster_file/hardware_yaml.h"
 #include "tools/backend/cluster_file/step_builder.h"
 #include "tools/backend/cluster_file/yaml_text.h"
 #include "tools/base/errors.h"
@@ -57,15 +58,6 @@ void read_computer(const Entry& computer, StepBuilder& builder,
   });
 }
 
-std::string field_text(const json::value& value) {
-  if (value.is_string()) return scalar(records::plain_text(value));
-  if (!value.is_array()) return json::serialize(value);
-  std::string items;
-  for (const json::value& item : value.get_array())
-    items.append(items.empty() ? "" : ", ").append(field_text(item));
-  return "[" + items + "]";
-}
-
 std::string computer_text(const records::RecordSet& set) {
   std::string text;
   for (const records::RecordClass* type : records::record_classes()) {
@@ -73,7 +65,7 @@ std::string computer_text(const records::RecordSet& set) {
     for (const records::Record* record : set.all_stored(type->name)) {
       std::vector<std::string> fields;
       for (const auto& [name, value] : record->fields)
-        fields.push_back(std::string(name) + ": " + field_text(value));
+        fields.push_back(std::string(name) + ": " + flow_yaml(value));
       for (const std::string& line : records::split_at('\n', on_one_line(record->key, fields)))
         text += "\n      " + line;
     }

@@ -4,21 +4,13 @@
 #include <string_view>
 
 #include <boost/algorithm/hex.hpp>
+#include <boost/algorithm/string/join.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 
 #include "cluster/base/unicode.h"
 
 namespace failsim::whatif {
-namespace {
-
-std::string between(char open, const std::vector<std::string>& parts, char close) {
-  std::string text(1, open);
-  for (const std::string& part : parts) text += (text.size() == 1 ? "" : ", ") + part;
-  return text + close;
-}
-
-}  // namespace
 
 std::string scalar(const std::string& text) {
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
@@ -49,15 +41,15 @@ std::string plain_or_quoted(const std::string& text, bool has_plain_syntax) {
 
 std::string sequence(std::vector<std::string> texts) {
   for (std::string& text : texts) text = scalar(text);
-  return between('[', texts, ']');
+  return "[" + boost::join(texts, ", ") + "]";
 }
 
 std::string on_one_line(const std::string& name, const std::vector<std::string>& fields) {
   // YAML needs a longer key to be marked with a question mark.
   constexpr std::size_t kLongestImplicitKey = 1000;
   const std::string key = scalar(name);
-  return (key.size() > kLongestImplicitKey ? "? " + key + "\n" : key) + ": " +
-         between('{', fields, '}');
+  return (key.size() > kLongestImplicitKey ? "? " + key + "\n" : key) + ": {" +
+         boost::join(fields, ", ") + "}";
 }
 
 }  // namespace failsim::whatif
