@@ -20,8 +20,6 @@
 #include "tools/cli/exit_codes.h"
 #include "tools/cli/failed_command.h"
 #include "tools/cli/named_verb.h"
-#include "tools/cli/pages/limits.h"
-#include "tools/cli/pages/man_page.h"
 #include "tools/cli/pages/pages.h"
 #include "tools/cli/targets.h"
 #include "tools/cli/verb.h"

@@ -1,6 +1,4 @@
 // Each row of the page of states names a scenario; that one has to show what the row says.
-#include "tools/cli/pages/vm_page.h"
-
 #include <sstream>
 #include <string>
 #include <vector>
@@ -10,6 +8,7 @@
 #include "cluster/vm/lifecycle.h"
 #include "cluster/vm/task_result.h"
 #include "tests/file_content.h"
+#include "tools/cli/pages/pages.h"
 
 namespace failsim::cli {
 namespace {

@@ -1,5 +1,4 @@
-#include "tools/cli/pages/command_page.h"
-
+// Generates docs/reference/commands.md: every command with its arguments and its HTTP equivalent.
 #include <map>
 #include <sstream>
 #include <vector>
@@ -10,6 +9,7 @@
 #include "cluster/request/form.h"
 #include "tools/cli/aliases.h"
 #include "tools/cli/command_groups.h"
+#include "tools/cli/pages/pages.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

@@ -1,5 +1,4 @@
-#include "tools/cli/pages/dependencies_page.h"
-
+// Generates docs/reference/dependencies.md from the table in cluster/state/needs.cc.
 #include <string_view>
 
 #include "cluster/state/needs.h"

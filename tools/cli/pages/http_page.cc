@@ -1,6 +1,6 @@
-#include "tools/cli/pages/http_page.h"
-
+// Generates docs/reference/http.md, with a curl example for each route.
 #include "node/api/routes.h"
+#include "tools/cli/pages/pages.h"
 
 namespace failsim::cli {
 namespace {

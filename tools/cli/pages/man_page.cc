@@ -1,9 +1,9 @@
-#include "tools/cli/pages/man_page.h"
-
+// Generates the manual page failsim(1) from the command declarations, for `failsim help --man`.
 #include <sstream>
 
 #include "tools/cli/command_groups.h"
 #include "tools/cli/exit_codes.h"
+#include "tools/cli/pages/pages.h"
 #include "tools/cli/verb.h"
 
 namespace failsim::cli {

@@ -1,5 +1,4 @@
-#include "tools/cli/pages/model_page.h"
-
+// The reference page of the object model.
 #include "cluster/base/units.h"
 #include "node/model/method.h"
 #include "node/model/records/field_value.h"

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "tools/backend/client/output.h"
+
 namespace failsim::cli {
 
 struct Page {
@@ -18,6 +20,21 @@ std::span<const Page> pages();
 
 // Throws if there is no page of this name.
 std::string page_called(const std::string& name);
+
+// These parts have files of their own.
+std::string command_page();
+std::string dependencies_page();
+std::string http_page();
+std::string limits_page();
+std::string model_page();
+std::string placement_page();
+std::string problems_page();
+std::string profiles_section();
+std::string vm_page();
+
+// These two are `failsim help --man` and `failsim help limits`.
+std::string man_page();
+void show_limits(Output& output);
 
 // Markdown: the lines of a table, and a word in code.
 std::string page_head(std::initializer_list<std::string_view> cells);

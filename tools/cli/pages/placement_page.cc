@@ -1,5 +1,4 @@
-#include "tools/cli/pages/placement_page.h"
-
+// Generates docs/reference/placement.md, and the table of profiles in properties.md.
 #include <algorithm>
 #include <vector>
 

@@ -1,5 +1,4 @@
-#include "tools/cli/pages/problems_page.h"
-
+// Generates docs/reference/problems.md from the table in cluster/diagnosis/reasons.cc.
 #include <string_view>
 
 #include "cluster/diagnosis/reasons.h"

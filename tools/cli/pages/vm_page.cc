@@ -1,5 +1,4 @@
-#include "tools/cli/pages/vm_page.h"
-
+// Generates docs/reference/vm-states.md from the tables in cluster/vm/.
 #include <array>
 #include <string_view>
 
