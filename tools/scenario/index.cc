@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace failsim::scenario {
 namespace {
 
@@ -67,10 +69,7 @@ std::string_view theme_of(const Content& content) {
 
 // A bar would end the cell.
 std::string cell(const std::string& text) {
-  std::string shown;
-  for (const char letter : text)
-    shown += letter == '|' ? std::string("\\|") : std::string(1, letter);
-  return shown;
+  return boost::replace_all_copy(text, "|", "\\|");
 }
 
 std::string row_of(const Scenario& scenario, const Content& content) {

@@ -16,15 +16,8 @@ namespace failsim::cli {
 namespace {
 
 // Escapes "|", which would end a cell of a Markdown table.
-std::string cell(std::string text) {
-  for (std::size_t bar = text.find('|'); bar != std::string::npos; bar = text.find('|', bar + 2)) {
-    text.insert(bar, "\\");
-  }
-  return text;
-}
-
-std::string code(const std::string& text) {
-  return text.empty() ? "" : "`" + text + "`";
+std::string cell(const std::string& text) {
+  return boost::replace_all_copy(text, "|", "\\|");
 }
 
 // Returns the examples, which are indented for --help, as a fenced code block.
@@ -44,7 +37,7 @@ std::map<std::string, std::string> json_names(const Verb& verb) {
     for (const request::Argument& argument : *list) {
       std::string& name = names[argument.name()];
       for (const request::Field& field : argument.fields) {
-        name += (name.empty() ? "" : ", ") + code(field.json);
+        name += (name.empty() ? "" : ", ") + in_code(field.json);
       }
     }
   }
@@ -55,8 +48,8 @@ std::map<std::string, std::string> json_names(const Verb& verb) {
 // Returns the first three cells of the argument's row in a table.
 std::string cells(const Argument& argument, const std::string& meaning) {
   const std::string typed = argument.name + (argument.value.empty() ? "" : " " + argument.value);
-  return "| " + code(cell(typed)) + " | " + code(cell(argument.fallback)) + " | " + cell(meaning) +
-         " |";
+  return "| " + in_code(cell(typed)) + " | " + in_code(cell(argument.fallback)) + " | " +
+         cell(meaning) + " |";
 }
 
 struct OptionUse {
@@ -87,7 +80,7 @@ OptionUses option_uses() {
 }
 
 std::string same_as(const Verb& verb) {
-  return "As for [" + code(verb.path) + "](#failsim-" +
+  return "As for [" + in_code(verb.path) + "](#failsim-" +
          boost::replace_all_copy(verb.path, " ", "-") + ")";
 }
 
@@ -102,7 +95,7 @@ std::string arguments(const Verb& verb, const OptionUses& uses) {
     const auto use = uses.find(cells(argument, argument.help));
     const bool is_option = use != uses.end();
     if (is_option && use->second.is_common() && field.empty()) {
-      common += (common.empty() ? "" : ", ") + code(argument.name);
+      common += (common.empty() ? "" : ", ") + in_code(argument.name);
       continue;
     }
     const bool is_described_above =
@@ -127,7 +120,7 @@ std::string section(const Verb& verb, const OptionUses& uses) {
     std::string path = form->asked.path();
     const std::size_t gap = path.find("{}");
     if (gap != std::string::npos) path.replace(gap, 2, form->words.front().name());
-    text += "HTTP request: " + code(form->asked.method() + " " + path) + ".\n";
+    text += "HTTP request: " + in_code(form->asked.method() + " " + path) + ".\n";
   }
   return text + "\n" + as_code(verb.examples) + arguments(verb, uses);
 }

@@ -26,10 +26,6 @@ constexpr std::string_view kRecordsHead =
   Each of them also has the property `node`, which is the computer that has the record. Unless a class states other limits,
   a computer has )";
 
-std::string code_or_nothing(std::string_view name) {
-  return name.empty() ? "" : in_code(name);
-}
-
 std::string type_text(const model::Type& type) {
   std::string text(kind_name(type.kind));
   if (type.enumeration != nullptr) text = type.enumeration->name;
@@ -52,9 +48,8 @@ std::string property_meaning(const model::Class& type, const model::Property& pr
 
 std::string property_row(const model::Class& type, const model::Property& property) {
   const model::Names& names = property.names;
-  return page_row({code_or_nothing(names.json), code_or_nothing(names.wmi),
-                   code_or_nothing(names.cmdlet), type_text(property.type),
-                   property_meaning(type, property)});
+  return page_row({in_code(names.json), in_code(names.wmi), in_code(names.cmdlet),
+                   type_text(property.type), property_meaning(type, property)});
 }
 
 std::string field_meaning(const records::Field& field) {

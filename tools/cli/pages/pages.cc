@@ -317,7 +317,7 @@ std::string page_head(std::initializer_list<std::string_view> cells) {
 }
 
 std::string in_code(std::string_view text) {
-  return "`" + std::string(text) + "`";
+  return text.empty() ? "" : "`" + std::string(text) + "`";
 }
 
 std::span<const Page> pages() {

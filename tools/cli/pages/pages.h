@@ -36,7 +36,7 @@ std::string vm_page();
 std::string man_page();
 void show_limits(Output& output);
 
-// Markdown: the lines of a table, and a word in code.
+// Markdown: the lines of a table, and a word in code. An empty word stays empty.
 std::string page_head(std::initializer_list<std::string_view> cells);
 std::string page_row(std::initializer_list<std::string_view> cells);
 std::string in_code(std::string_view text);

@@ -34,8 +34,8 @@ std::string problems_page() {
   std::string text(kProblemsHead);
   text += page_head({"reason", "kind", "severity", "label", "meaning", "`Get-HealthFault`"});
   for (const diagnosis::Reason& reason : diagnosis::reasons()) {
-    text += page_row({"`" + std::string(reason.code) + "`", name(reason.subject),
-                      name(reason.severity), reason.label, reason.meaning, reason.fault_type});
+    text += page_row({in_code(reason.code), name(reason.subject), name(reason.severity),
+                      reason.label, reason.meaning, reason.fault_type});
   }
   return text.append(kProblemsTail);
 }
