@@ -28,6 +28,10 @@ class Context {
   const GlobalOptions& options() const { return options_; }
   Output& output() { return output_; }
   bool json() const { return options_.json; }
+  // Prints a result in the chosen format: as JSON, or as a line of text.
+  void print(const json::value& data, std::string_view line) {
+    json() ? output_.data(data) : output_.line(line);
+  }
 
   // The cluster meant by --dir, --cluster or FAILSIM_CLUSTER, else the only one running.
   ClusterDirectory directory() const;

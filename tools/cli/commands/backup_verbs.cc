@@ -28,12 +28,9 @@ int back_up(Context& context, const Arguments& arguments) {
   add_backup_rows(backup.recovered, read_computer_records(context.directory()));
   output.write(encode_store(backup));
   const std::string node = context.names().node(backup.identity.node);
-  if (context.json()) {
-    context.output().data(json::object{{"file", file}, {"node", node}});
-  } else {
-    context.output().line(file + " contains the database of cluster " + cluster + ", copied from " +
-                          node + ". It does not contain the disks of the VMs.");
-  }
+  context.print(json::object{{"file", file}, {"node", node}},
+                file + " contains the database of cluster " + cluster + ", copied from " + node +
+                    ". It does not contain the disks of the VMs.");
   return 0;
 }
 
@@ -64,13 +61,9 @@ int restore_backup(Context& context, const Arguments& arguments) {
   perform(context.client(), control::restore_from_backup, node);
   replace_computer_records(directory, computers);
   const std::string name = context.names().node(node);
-  if (context.json()) {
-    context.output().data(json::object{{"file", file}, {"node", name}});
-  } else {
-    context.output().line("Cluster " + description.name + " was restored from " + file + ", on " +
-                          name +
-                          ". The other nodes copy the restored database, and the VMs restart.");
-  }
+  context.print(json::object{{"file", file}, {"node", name}},
+                "Cluster " + description.name + " was restored from " + file + ", on " + name +
+                    ". The other nodes copy the restored database, and the VMs restart.");
   return 0;
 }
 

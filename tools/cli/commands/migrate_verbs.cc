@@ -137,20 +137,12 @@ bool is_there(Context& context, const std::string& vm, const std::string& target
   const json::value found = context.client().get("/v1/vms/" + percent_encoded(vm));
   const json::object& row = found.as_object();
   if (text_in(row, "owner_node") != target || !is_null_in(row, "job_id")) return false;
-  if (context.json()) {
-    context.output().data(json::object{{"vm", vm}, {"owner_node", target}});
-  } else {
-    context.output().line(vm + " is on " + target + ".");
-  }
+  context.print(json::object{{"vm", vm}, {"owner_node", target}}, vm + " is on " + target + ".");
   return true;
 }
 
 int show_job(Context& context, std::uint64_t job) {
-  if (context.json()) {
-    context.output().data(json::object{{"task", job}, {"job_id", job}});
-  } else {
-    context.output().line(std::to_string(job));
-  }
+  context.print(json::object{{"task", job}, {"job_id", job}}, std::to_string(job));
   return 0;
 }
 
@@ -165,12 +157,8 @@ int follow_move(Context& context, const std::string& vm, std::uint64_t task) {
   const json::object ended = wait_for_task(context.client(), task);
   require_success(ended);
   const json::value found = context.client().get("/v1/vms/" + percent_encoded(vm));
-  if (context.json()) {
-    context.output().data(found);
-  } else {
-    context.output().line(vm + " is on " + text_in(found.as_object(), "owner_node") + " and " +
-                          enum_name_in(found.as_object(), "state") + ".");
-  }
+  context.print(found, vm + " is on " + text_in(found.as_object(), "owner_node") + " and " +
+                           enum_name_in(found.as_object(), "state") + ".");
   return 0;
 }
 

@@ -160,11 +160,7 @@ int let_join(Context& context, const Arguments& arguments) {
   const std::string name = node_in(context, arguments);
   const json::value answer =
       context.client().write("POST", "/v1/nodes/" + name + "/clear-quarantine");
-  if (context.json()) {
-    context.output().data(answer);
-  } else {
-    context.output().line(name + " may join again.");
-  }
+  context.print(answer, name + " may join again.");
   return 0;
 }
 
@@ -286,11 +282,7 @@ int resume(Context& context, const Arguments& arguments) {
   const std::string name = node_in(context, arguments);
   const json::value answer =
       context.client().write(call_of(request_typed(context, "node resume", arguments)));
-  if (context.json()) {
-    context.output().data(answer);
-  } else {
-    context.output().line(name + " is resumed and accepts VMs again.");
-  }
+  context.print(answer, name + " is resumed and accepts VMs again.");
   return 0;
 }
 

@@ -56,11 +56,7 @@ int run_on_node(Context& context, const Arguments& arguments) {
 int print_guest_address(Context& context, const Arguments& arguments) {
   const ProgramFolder folder = program_folder_in(context, arguments);
   const std::string address = folder.address(context.client());
-  if (context.json()) {
-    context.output().data(json::object{{"vm", folder.vm()}, {"address", address}});
-  } else {
-    context.output().line(address);
-  }
+  context.print(json::object{{"vm", folder.vm()}, {"address", address}}, address);
   return 0;
 }
 
@@ -92,12 +88,9 @@ int stop_in_guest(Context& context, const Arguments& arguments) {
   require_guest_programs(context.directory());
   const std::string vm = arguments.text("NAME");
   const bool was_running = guest::stop_program(context.client(), vm);
-  if (context.json()) {
-    context.output().data(json::object{{"vm", vm}, {"stopped", was_running}});
-  } else {
-    context.output().line(was_running ? "The program in " + vm + " has ended."
-                                      : "No program runs in " + vm + ".");
-  }
+  context.print(
+      json::object{{"vm", vm}, {"stopped", was_running}},
+      was_running ? "The program in " + vm + " has ended." : "No program runs in " + vm + ".");
   return 0;
 }
 

@@ -36,11 +36,7 @@ bool open_in_browser(const std::string& link, const fs::path& directory) {
 
 void show_link(Context& context, const Arguments& arguments, const std::string& link,
                const fs::path& directory) {
-  if (context.json()) {
-    context.output().data(json::object{{"link", link}, {"directory", directory.string()}});
-  } else {
-    context.output().line(link);
-  }
+  context.print(json::object{{"link", link}, {"directory", directory.string()}}, link);
   std::cout << std::flush;
   if (arguments.flag("--print") || open_in_browser(link, directory)) return;
   context.output().message("No browser could be started. Open the link yourself; it works once.");
