@@ -5,7 +5,6 @@ add_library(failsim_cli STATIC
   command_line.cc
   complete.cc
   context.cc
-  demo.cc
   event_source.cc
   evidence_source.cc
   exit_codes.cc
