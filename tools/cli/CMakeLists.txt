@@ -6,13 +6,11 @@ add_library(failsim_cli STATIC
   complete.cc
   context.cc
   event_source.cc
-  evidence_source.cc
   exit_codes.cc
   group_history.cc
   group_needs.cc
   failed_command.cc
   import_option.cc
-  inventory.cc
   launch_options.cc
   listing.cc
   merged_logs.cc

@@ -1,5 +1,4 @@
-#include "tools/cli/scenario_record.h"
-
+// The command `scenario record`, which turns what was done to a cluster into a scenario.
 #include <chrono>
 #include <iostream>
 #include <optional>
@@ -14,6 +13,7 @@
 #include "tools/base/errors.h"
 #include "tools/base/files.h"
 #include "tools/check/wording.h"
+#include "tools/cli/verb.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/new_folder.h"
 #include "tools/scenario/session.h"

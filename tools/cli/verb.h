@@ -164,6 +164,7 @@ std::vector<Verb> matrix_verbs();
 std::vector<Verb> simulate_verbs();
 std::vector<Verb> replay_verbs();
 std::vector<Verb> scenario_verbs();
+Verb scenario_record_verb();
 std::vector<Verb> check_verbs();
 std::vector<Verb> explore_verbs();
 std::vector<Verb> demo_verbs();

@@ -12,7 +12,6 @@
 #include "tools/cli/commands/watch_verbs.h"
 #include "tools/cli/import_option.h"
 #include "tools/cli/listing.h"
-#include "tools/cli/scenario_record.h"
 #include "tools/cli/scenario_runs.h"
 #include "tools/cli/verb.h"
 #include "tools/scenario/folder.h"
