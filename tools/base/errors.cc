@@ -33,6 +33,17 @@ Failure unexpected(const std::string& what) {
           kExitInternal};
 }
 
+std::optional<Failure> failure_in(const std::function<void()>& work) {
+  try {
+    work();
+    return std::nullopt;
+  } catch (const Failure& failure) {
+    return failure;
+  } catch (const std::exception& exception) {
+    return unexpected(exception.what());
+  }
+}
+
 boost::json::object to_json(const Error& error) {
   return {{"code", static_cast<std::uint32_t>(error.code)},
           {"name", code_name(error.code)},

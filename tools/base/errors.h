@@ -1,6 +1,8 @@
 // How a verb ends badly: an Error and the exit status that goes with it, thrown up to run().
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
 
 #include <boost/json/object.hpp>
@@ -40,6 +42,8 @@ T must(Result<T> result) {
 
 // What an exception that nobody expected comes to (exit 70).
 Failure unexpected(const std::string& what);
+// Calls `work`, and returns the Failure that it throws. A standard exception counts as unexpected.
+std::optional<Failure> failure_in(const std::function<void()>& work);
 
 // {code, name, message, next}, as the node's interface shows it.
 boost::json::object to_json(const Error& error);

@@ -441,21 +441,16 @@ bool wants_json(const std::vector<std::string>& words) {
 
 int run_command_line(int count, const char* const* words) {
   const std::vector<std::string> expanded = expand_aliases({words + 1, words + count});
-  const bool json = wants_json(expanded);
-  try {
-    catch_interrupts();
-    std::vector<const char*> arguments = {words[0]};
-    for (const std::string& word : expanded) arguments.push_back(word.c_str());
-    CommandLine line(expanded);
-    return line.run(static_cast<int>(arguments.size()), arguments.data());
-  } catch (const Failure& failure) {
-    print_error(failure.error, json);
-    return failure.exit;
-  } catch (const std::exception& error) {
-    const Failure failure = unexpected(error.what());
-    print_error(failure.error, json);
-    return failure.exit;
-  }
+  std::vector<const char*> arguments = {words[0]};
+  for (const std::string& word : expanded) arguments.push_back(word.c_str());
+  catch_interrupts();
+  int exit = 0;
+  const std::optional<Failure> failure = failure_in([&] {
+    exit = CommandLine(expanded).run(static_cast<int>(arguments.size()), arguments.data());
+  });
+  if (!failure) return exit;
+  print_error(failure->error, wants_json(expanded));
+  return failure->exit;
 }
 
 }  // namespace failsim::cli

@@ -33,14 +33,10 @@ struct Forked {
 
 // {"result": ...} or {"failure": ..., "exit": ...}: nothing leaves the child but this.
 json::object say(const std::function<json::object(std::size_t)>& work, std::size_t number) {
-  try {
-    return {{"result", work(number)}};
-  } catch (const Failure& failure) {
-    return {{"failure", to_json(failure.error)}, {"exit", failure.exit}};
-  } catch (const std::exception& error) {
-    const Failure failure = unexpected(error.what());
-    return {{"failure", to_json(failure.error)}, {"exit", failure.exit}};
-  }
+  json::object said;
+  const auto failure = failure_in([&] { said["result"] = work(number); });
+  if (!failure) return said;
+  return {{"failure", to_json(failure->error)}, {"exit", failure->exit}};
 }
 
 [[noreturn]] void be_child(int channel, pid_t parent, std::size_t number,

@@ -44,14 +44,8 @@ int main(int argc, char** argv) {
   using namespace failsim;
   ::signal(SIGPIPE, SIG_IGN);
   ::umask(077);
-  cli::Failure failure;
-  try {
-    remote::serve({argv + 1, argv + argc});
-  } catch (const cli::Failure& thrown) {
-    failure = thrown;
-  } catch (const std::exception& exception) {
-    failure = cli::unexpected(exception.what());
-  }
+  const auto serve = [&] { remote::serve({argv + 1, argv + argc}); };
+  const cli::Failure failure = cli::failure_in(serve).value();
   cli::print_error(failure.error, false);
   std::_Exit(failure.exit);  // threads may still run
 }

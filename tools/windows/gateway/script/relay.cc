@@ -23,13 +23,8 @@ pid_t fork_worker(const std::function<void()>& work) {
   if (child > 0) return child;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   // An exception must not reach the destructors of the parent's objects.
-  try {
-    if (::getppid() == parent) work();
-  } catch (const cli::Failure& failure) {
-    cli::print_error(failure.error, false);
-  } catch (const std::exception& exception) {
-    cli::print_error(cli::unexpected(exception.what()).error, false);
-  }
+  const auto failure = ::getppid() == parent ? cli::failure_in(work) : std::nullopt;
+  if (failure) cli::print_error(failure->error, false);
   std::_Exit(kExitFailed);
 }
 

@@ -26,17 +26,9 @@ std::string management_computer(const cli::ClusterDirectory& directory) {
 
 // Returns false if `work` has failed, and sends the error to the sweep then.
 bool report_failure(const JsonSocket& sweep, const std::function<void()>& work) {
-  cli::Failure failure;
-  try {
-    work();
-    return true;
-  } catch (const cli::Failure& thrown) {
-    failure = thrown;
-  } catch (const std::exception& exception) {
-    failure = cli::unexpected(exception.what());
-  }
-  sweep.send({{"error", cli::to_json(failure.error)}, {"status", failure.exit}});
-  return false;
+  const std::optional<cli::Failure> failure = cli::failure_in(work);
+  if (failure) sweep.send({{"error", cli::to_json(failure->error)}, {"status", failure->exit}});
+  return !failure;
 }
 
 // No virtual time passes while the result exists. A message from the sweep ends the wait for that.

@@ -15,18 +15,6 @@ namespace {
 constexpr std::size_t kMostHosts = 4;
 constexpr std::chrono::milliseconds kBetweenIdleLooks{500};
 
-// What went wrong in it, if anything.
-std::optional<Error> attempt(const std::function<void()>& work) {
-  try {
-    work();
-    return std::nullopt;
-  } catch (const cli::Failure& failure) {
-    return failure.error;
-  } catch (const std::exception& exception) {
-    return cli::unexpected(exception.what()).error;
-  }
-}
-
 }  // namespace
 
 Hosts::Hosts(cli::ClusterDirectory directory, Account account, Result<Sandbox> sandbox)
@@ -65,34 +53,34 @@ void Hosts::add_thread() {
 // A PowerShell that did not start is tried again after the next job, not all the time.
 void Hosts::work() {
   std::unique_ptr<Host> host;
-  std::optional<Error> missing;
+  std::optional<cli::Failure> missing;
   bool is_first = true;  // A client that has used up one process usually needs the next at once.
   while (true) {
     if (host == nullptr && !missing) {
-      missing = attempt([&] {
+      missing = cli::failure_in([&] {
         if (!sandbox_) cli::fail(sandbox_.error());
         const bool warms_up = std::exchange(is_first, false);
         host = std::make_unique<Host>(sandbox_.value(), directory_, account_,
                                       [&] { return warms_up && !is_awaited(); });
       });
-      if (missing && sandbox_) node::log(node::Level::kError, missing->message);
+      if (missing && sandbox_) node::log(node::Level::kError, missing->error.message);
     }
     const std::shared_ptr<Job> job = take();
     if (job != nullptr && job->computer().is_gone()) job->cancel();
     bool is_usable = false;
-    const std::optional<Error> error = attempt([&] {
+    const std::optional<cli::Failure> failure = cli::failure_in([&] {
       if (job == nullptr || job->is_canceled()) {
         is_usable = host != nullptr && host->is_healthy();
       } else if (host != nullptr) {
         is_usable = host->run(*job);
       } else {
         Access access(directory_, account_);
-        if (!run_single_cmdlet(access, *job)) job->fail(*missing);
+        if (!run_single_cmdlet(access, *job)) job->fail(missing->error);
       }
     });
     if (!is_usable) host.reset();
     if (job == nullptr) continue;
-    if (error) job->fail(*error);
+    if (failure) job->fail(failure->error);
     missing.reset();
     const std::lock_guard lock(mutex_);
     --busy_;

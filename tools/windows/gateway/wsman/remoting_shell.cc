@@ -148,15 +148,12 @@ class RemotingShell final : public Shell, public std::enable_shared_from_this<Re
   }
 
   void run_process(const Hosts& hosts, int socket) {
-    try {
+    const std::optional<cli::Failure> failure = cli::failure_in([&] {
       Host host(hosts.sandbox().value(), hosts.directory(), hosts.account(), session_.computer(),
                 {socket, socket, socket});
       finish("PowerShell has exited with " + std::to_string(host.serve(session_)) + ".");
-    } catch (const cli::Failure& failure) {
-      finish(failure.error.message);
-    } catch (const std::exception& exception) {
-      finish(cli::unexpected(exception.what()).error.message);
-    }
+    });
+    if (failure) finish(failure->error.message);
   }
 
   void write(const Packet& packet) {
