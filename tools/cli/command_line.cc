@@ -62,12 +62,6 @@ std::string overview() {
   return text + "\nEvery command has --help. All commands and options: failsim help all\n";
 }
 
-// "-n,--nodes" is known as "--nodes".
-std::string key_of(const Argument& argument) {
-  const std::size_t comma = argument.name.find(',');
-  return comma == std::string::npos ? argument.name : argument.name.substr(comma + 1);
-}
-
 // Returns true if a word such as "suspend" after `migrate` is the name of a VM.
 bool names_vms_to_migrate(const std::vector<std::string>& typed) {
   std::vector<std::string> words;
@@ -262,7 +256,7 @@ const DeclaredVerb& CommandLine::chosen() const {
 Arguments CommandLine::arguments_of(const DeclaredVerb& declared) const {
   Arguments arguments;
   for (const Argument& argument : declared.verb->arguments) {
-    const std::string key = key_of(argument);
+    const std::string key = argument.key();
     const CLI::Option* typed = declared.app->get_option(key);
     if (key == kCommandArgument && typed->count() > 0) {
       // CLI11 would split a word in brackets at its commas.

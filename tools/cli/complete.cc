@@ -24,9 +24,8 @@ bool is_option(const Argument& argument) {
 
 // "-n,--nodes" is typed as either.
 bool is_called(const Argument& argument, const std::string& word) {
-  const std::size_t comma = argument.name.find(',');
-  return argument.name == word || argument.name.substr(0, comma) == word ||
-         (comma != std::string::npos && argument.name.substr(comma + 1) == word);
+  return argument.name == word || argument.key() == word ||
+         argument.name.substr(0, argument.name.find(',')) == word;
 }
 
 class Completion {
@@ -97,7 +96,7 @@ class Completion {
     names.emplace_back("--yes");
     if (verb_ == nullptr) return names;
     for (const Argument& argument : verb_->arguments) {
-      if (is_option(argument)) names.push_back(argument.name.substr(argument.name.find("--")));
+      if (is_option(argument)) names.push_back(argument.key());
     }
     return names;
   }

@@ -85,7 +85,7 @@ std::string replay_words(const Context& context, const Arguments& arguments,
   std::vector<std::string> words;
   if (!context.options().directory.empty()) words = {"--dir", context.options().directory};
   for (const Argument& argument : sweep_run_arguments()) {
-    const std::string name = argument.name.substr(argument.name.find("--"));
+    const std::string name = argument.key();
     if (!arguments.given(name) || name == "--answer") continue;
     if (argument.kind == Argument::Kind::kFlag) {
       words.push_back(name);

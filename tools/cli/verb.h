@@ -35,6 +35,9 @@ struct Argument {
   std::string value;  // what an option takes, for the help: "SIZE"
   std::string help;
   std::string fallback;  // the value when it is not given
+
+  // Returns the name by which Arguments knows it: "--nodes" for "-n,--nodes".
+  std::string key() const { return name.substr(name.find(',') + 1); }
 };
 
 Argument positional(std::string name, std::string help);

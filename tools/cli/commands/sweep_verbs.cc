@@ -80,7 +80,7 @@ sweep::Options sweep_options(Context& context, const Arguments& arguments) {
 
 json::object merged_sweep(const Arguments& arguments) {
   for (const Argument& argument : sweep_arguments()) {
-    const std::string name = argument.name.substr(argument.name.find(',') + 1);
+    const std::string name = argument.key();
     if (name == "--merge" || name == "--report" || !arguments.given(name)) continue;
     fail_usage("--merge runs nothing, so it takes no " + name + ".",
                "Write it like: failsim fault sweep --merge 1.json --merge 2.json");
