@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
 
 #include "node/incident/evidence_json.h"
 #include "node/incident/render.h"
@@ -15,15 +16,6 @@
 #include "tools/scenario/yaml.h"
 
 namespace failsim::cli {
-namespace {
-
-json::object counts(const std::map<std::string, std::uint64_t>& of) {
-  json::object object;
-  for (const auto& [name, count] : of) object[name] = count;
-  return object;
-}
-
-}  // namespace
 
 json::object result_of(const scenario::Scenario& run, const scenario::Outcome& outcome) {
   json::array violations;
@@ -36,8 +28,8 @@ json::object result_of(const scenario::Scenario& run, const scenario::Outcome& o
           {"verdict", json::string(scenario::name(outcome.verdict))},
           {"exit", static_cast<int>(outcome.verdict)},
           {"violations", std::move(violations)},
-          {"coverage", counts(outcome.coverage)},
-          {"evaluations", counts(outcome.evaluations)}};
+          {"coverage", json::value_from(outcome.coverage)},
+          {"evaluations", json::value_from(outcome.evaluations)}};
 }
 
 std::string report_place(const Arguments& arguments, const scenario::Outcome& outcome) {

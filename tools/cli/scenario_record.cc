@@ -4,6 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include <boost/json/value_from.hpp>
+
 #include "cluster/base/units.h"
 #include "node/journal/action_journal.h"
 #include "node/journal/program_files.h"
@@ -83,12 +85,10 @@ int record(Context& context, const Arguments& arguments) {
   const std::string file = (fs::path(folder) / scenario::kScenarioFile).string();
   const std::string verdict(scenario::name(outcome.verdict));
   if (context.json()) {
-    json::array remarks;
-    for (const std::string& remark : session.remarks) remarks.push_back(json::string(remark));
     context.output().data(json::object{{"scenario", file},
                                        {"steps", session.scenario.steps.size()},
                                        {"in_virtual_time", json::string(verdict)},
-                                       {"remarks", std::move(remarks)}});
+                                       {"remarks", json::value_from(session.remarks)}});
   } else {
     context.output().message("Recorded " + std::to_string(session.scenario.steps.size()) +
                              " steps into " + file +

@@ -11,6 +11,7 @@
 #include <boost/json/serialize.hpp>
 
 #include "cluster/base/units.h"
+#include "cluster/request/words.h"
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/processes/recording/retelling.h"
 #include "tools/check/history.h"
@@ -37,19 +38,14 @@ struct Looked {
 };
 
 // The judge, and what the run itself had found.
-class SecondLook : public history::Sink {
- public:
+struct SecondLook : history::Sink {
   void take(Time now, const history::Fact& fact) override {
-    judge_.take(now, fact);
-    if (std::holds_alternative<history::Violated>(fact)) ++recorded_;
+    judge.take(now, fact);
+    if (std::holds_alternative<history::Violated>(fact)) ++recorded;
   }
-  const invariants::Findings& findings() const { return judge_.findings(); }
-  std::size_t excused() const { return judge_.broken_assumptions().violations().size(); }
-  std::size_t recorded() const { return recorded_; }
 
- private:
-  history::Judge judge_;
-  std::size_t recorded_ = 0;
+  history::Judge judge;
+  std::size_t recorded = 0;
 };
 
 Looked look_at_history(const fs::path& file) {
@@ -64,12 +60,12 @@ Looked look_at_history(const fs::path& file) {
   if (!end) fail(end.error());
   return {end.value().run,
           end.value().facts,
-          look.recorded(),
+          look.recorded,
           end.value().is_torn,
           "",
-          look.findings().violations(),
-          look.findings().evaluations(),
-          look.excused()};
+          look.judge.findings().violations(),
+          look.judge.findings().evaluations(),
+          look.judge.broken_assumptions().violations().size()};
 }
 
 // Hands on what it gets, and counts.
@@ -87,20 +83,18 @@ class Counting : public history::Sink {
   std::uint64_t facts_ = 0;
 };
 
-history::RunIdentity identity_of(const ClusterDirectory& directory,
-                                 const RecordedCluster& cluster) {
-  return {cluster.description.name, "failsim check " + shell_word(directory.path().string()),
-          "processes"};
-}
-
 Looked look_at_cluster(const ClusterDirectory& directory, const RecordedCluster& cluster,
                        history::Sink* sink) {
   Counting counting(sink);
   Retelling retelling(cluster, {}, &counting);
   retelling.tell_until(cluster.known_until);
   const invariants::Findings& findings = retelling.checker().findings();
-  Looked looked{identity_of(directory, cluster), counting.facts(),      std::nullopt, false, "",
-                findings.violations(),           findings.evaluations()};
+  Looked looked;
+  looked.run = {cluster.description.name, "failsim check " + shell_word(directory.path().string()),
+                "processes"};
+  looked.facts = counting.facts();
+  looked.violations = findings.violations();
+  looked.evaluations = findings.evaluations();
   looked.excused = retelling.checker().broken_assumptions().size();
   if (cluster.known_until_why.empty()) return looked;
   looked.known_until = "The recordings are complete only up to " +
@@ -132,31 +126,20 @@ void write_cluster_report(Context& context, const ClusterDirectory& directory,
   context.output().message("The report is " + page.value().string() + ": open it in a browser.");
 }
 
-fs::path history_file(const fs::path& given) {
-  return fs::is_directory(given) ? given / "history.jsonl" : given;
-}
-
 std::uint64_t times(const Looked& looked, std::string_view rule) {
   const auto found = looked.evaluations.find(std::string(rule));
   return found == looked.evaluations.end() ? 0 : found->second;
 }
 
-std::uint64_t broken(const Looked& looked, std::string_view rule) {
-  const auto& violations = looked.violations;
-  return static_cast<std::uint64_t>(
-      std::count_if(violations.begin(), violations.end(),
-                    [rule](const auto& violation) { return violation.label == rule; }));
-}
-
 json::array table_of_rules(const Looked& looked) {
   json::array rows;
   for (const history::Rule& rule : history::rules()) {
-    json::object row;
-    row["rule"] = rule.label;
-    row["evaluated"] = times(looked, rule.label);
-    row["violated"] = broken(looked, rule.label);
-    row["says"] = rule.text;
-    rows.push_back(std::move(row));
+    const auto violated =
+        std::ranges::count(looked.violations, rule.label, &invariants::Violation::label);
+    rows.push_back({{"rule", rule.label},
+                    {"evaluated", times(looked, rule.label)},
+                    {"violated", violated},
+                    {"says", rule.text}});
   }
   return rows;
 }
@@ -187,11 +170,8 @@ std::string verdict_text(const Looked& looked) {
   if (found != history::Verdict::kInconclusive) return text;
   if (!looked.known_until.empty()) text += "the recordings are incomplete; ";
   const std::vector<std::string_view> unseen = never_evaluated(looked);
-  for (const std::string_view label : unseen) {
-    text += (label == unseen.front() ? "" : ", ") + std::string(label);
-  }
   if (unseen.empty()) return text;
-  return text + (unseen.size() == 1 ? " was" : " were") + " never exercised; ";
+  return text + list_of(unseen) + (unseen.size() == 1 ? " was" : " were") + " never exercised; ";
 }
 
 void tell_what_is_odd(Output& output, const Looked& looked) {
@@ -207,11 +187,7 @@ void tell_what_is_odd(Output& output, const Looked& looked) {
   }
   const std::vector<std::string_view> unseen = never_evaluated(looked);
   if (verdict(looked) == history::Verdict::kPass && !unseen.empty()) {
-    std::string labels;
-    for (const std::string_view label : unseen) {
-      labels += (labels.empty() ? "" : ", ") + std::string(label);
-    }
-    output.message("Invariants that were never exercised: " + labels + ".");
+    output.message("Invariants that were never exercised: " + list_of(unseen) + ".");
   }
   if (looked.recorded && *looked.recorded != looked.violations.size()) {
     output.message("The original run found " + counted(*looked.recorded, "violation") +
@@ -263,7 +239,7 @@ int check_recordings(Context& context, const Arguments& arguments) {
       write_cluster_report(context, directory, cluster, looked, runs.empty() ? "runs" : runs);
     }
   } else {
-    looked = look_at_history(history_file(given));
+    looked = look_at_history(fs::is_directory(given) ? given / "history.jsonl" : given);
     if (arguments.given("--report")) {
       fail_usage(
           "--report applies only to the directory of a cluster. This run already has a report.",

@@ -78,7 +78,7 @@ std::vector<std::string> forecast_caveats(const json::object& forecast) {
   const auto listed = [&forecast](std::string_view key) {
     std::vector<std::string_view> items;
     for (const json::value& item : array_in(forecast, key)) items.push_back(item.as_string());
-    return items.empty() ? "" : list_of(items);
+    return list_of(items);
   };
   std::vector<std::string> caveats;
   if (const std::uint64_t others = number_in(forecast, "other_migrations"); others != 0) {

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include <boost/json/value_from.hpp>
+
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/request/words.h"
@@ -160,30 +162,23 @@ void print_result(const json::object& result) {
   }
 }
 
-class Results {
- public:
-  explicit Results(bool is_json) : is_json_(is_json) {}
-
-  void add(json::object result) {
-    worst_ = scenario::worse(worst_, static_cast<Verdict>(number_in(result, "exit"_opt)));
+int run_and_print(Context& context, const Arguments& arguments,
+                  const std::vector<Scenario>& scenarios) {
+  json::array results;
+  Verdict worst = Verdict::kPass;
+  bool has_error = false;
+  const auto add = [&](json::object result) {
+    worst = scenario::worse(worst, static_cast<Verdict>(number_in(result, "exit"_opt)));
     result.erase("exit");
-    has_error_ = has_error_ || result.contains("error");
-    if (!is_json_) print_result(result);
-    results_.push_back(std::move(result));
-  }
-  const json::array& all() const { return results_; }
-  // What a run has shown comes before what failsim could not do beside it.
-  int exit() const {
-    if (worst_ == Verdict::kPass && has_error_) return kExitInternal;
-    return static_cast<int>(worst_);
-  }
-
- private:
-  const bool is_json_;
-  json::array results_;
-  Verdict worst_ = Verdict::kPass;
-  bool has_error_ = false;
-};
+    has_error = has_error || result.contains("error");
+    if (!context.json()) print_result(result);
+    results.push_back(std::move(result));
+  };
+  run_scenarios(scenarios, arguments.text("--on") == "processes", arguments, add);
+  if (context.json()) context.output().data(results);
+  // The verdict of a run matters more than an error of failsim beside it.
+  return worst == Verdict::kPass && has_error ? kExitInternal : static_cast<int>(worst);
+}
 
 void refuse_contradictions(const Arguments& arguments) {
   const std::string world = arguments.text("--on");
@@ -230,22 +225,16 @@ int run(Context& context, const Arguments& arguments) {
     if (scenarios.size() != 1) fail_usage("--ui shows one scenario.", "Name its folder or file.");
     return static_cast<int>(watch::watch_virtual(scenarios[0], {}, announcer(context, arguments)));
   }
-  Results results(context.json());
-  run_scenarios(scenarios, arguments.text("--on") == "processes", arguments,
-                [&results](json::object result) { results.add(std::move(result)); });
-  if (context.json()) context.output().data(results.all());
-  return results.exit();
+  return run_and_print(context, arguments, scenarios);
 }
 
 // What is wrong with them is the answer here, and no error.
 int lint_as_json(Context& context, const Arguments& arguments,
                  const std::vector<std::string>& files) {
   const AllLoaded all = load_files(context, arguments, files);
-  json::array problems;
-  for (const std::string& problem : all.problems) problems.push_back(json::string(problem));
   context.output().data(json::object{{"scenarios", files.size()},
                                      {"ready", all.scenarios.size()},
-                                     {"problems", std::move(problems)}});
+                                     {"problems", json::value_from(all.problems)}});
   return all.problems.empty() ? 0 : kExitUsage;
 }
 
