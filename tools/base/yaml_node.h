@@ -54,19 +54,20 @@ class Mapping {
   // The scalar text of a key; nothing if it is not there or no scalar, which is a problem.
   std::optional<std::string> text(const std::string& key);
 
-  // Parses the text of a key with any of the project's parsers; `set` gets the value.
-  template <typename T>
-  void read(const std::string& key, const std::function<Result<T>(const std::string&)>& parse,
-            const std::function<void(T)>& set) {
+  // Parses the text of a key into `value`, with any function that returns a Result. Returns false,
+  // and leaves `value` as it is, if the key is missing or invalid.
+  template <typename Parse, typename Value>
+  bool read(const std::string& key, const Parse& parse, Value& value) {
     const std::optional<std::string> typed = text(key);
-    if (!typed) return;
-    Result<T> parsed = parse(*typed);
+    if (!typed) return false;
+    const auto parsed = parse(*typed);
     if (parsed) {
-      set(parsed.take());
+      value = static_cast<Value>(parsed.value());
     } else {
       problems_.add(node_[key], {parsed.error().code, key + ": " + parsed.error().message,
                                  parsed.error().next});
     }
+    return parsed.ok();
   }
 
   // Every key that nobody asked for is told, with the nearest one that is known.

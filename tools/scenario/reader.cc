@@ -27,23 +27,14 @@ Error refused(std::string text, std::string next) {
   return {Code::kInvalidParameter, std::move(text), std::move(next)};
 }
 
-std::function<Result<std::uint64_t>(const std::string&)> count(std::uint64_t least,
-                                                               std::uint64_t most) {
+auto count(std::uint64_t least, std::uint64_t most) {
   return [least, most](const std::string& text) { return parse_count(text, least, most); };
-}
-
-Result<Duration> duration(const std::string& text) {
-  return parse_duration(text);
 }
 
 Result<Duration> positive_duration(const std::string& text) {
   Result<Duration> parsed = parse_duration(text);
   if (!parsed || parsed.value() > 0) return parsed;
   return Error{Code::kInvalidParameter, "The duration must not be zero.", "Write it like 10ms."};
-}
-
-Result<std::uint64_t> size(const std::string& text) {
-  return parse_size(text);
 }
 
 Result<std::uint64_t> rate(const std::string& text) {
@@ -119,10 +110,6 @@ std::optional<std::string> property_text(const YAML::Node& node, const PropertyS
     if (!item.IsScalar()) return std::nullopt;
     text += item_text(item) + ";";
   }
-  return text;
-}
-
-Result<std::string> any_text(const std::string& text) {
   return text;
 }
 
@@ -206,9 +193,8 @@ void Reader::read_settings(const YAML::Node& node) {
     if (unwritable) {
       problems_.add(entry.second, *unwritable);
     } else if (spec.value()->name == "Profile") {
-      settings.read<std::string>(name, profile, [this](const std::string& chosen) {
+      if (std::string chosen; settings.read(name, profile, chosen))
         scenario_.topology.settings["Profile"] = chosen;
-      });
     } else if (!is_number(value.value().format())) {
       problems_.add(entry.second, refused(name + " cannot be set when the cluster is created.",
                                           "Set it in a step: do: property set cluster ..."));
@@ -222,28 +208,23 @@ void Reader::read_network(const YAML::Node& node) {
   if (!node.IsDefined()) return;
   Mapping network(node, "The network", problems_);
   Topology& topology = scenario_.topology;
-  network.read<Range>("delay", range, [&](const Range& delay) {
+  if (Range delay; network.read("delay", range, delay)) {
     topology.link_delay_min = delay.min;
     topology.link_delay_max = delay.max;
-  });
-  network.read<std::uint64_t>("loss", share, [&](std::uint64_t loss) {
-    topology.link_loss_per_mille = static_cast<std::uint32_t>(loss);
-  });
-  network.read<std::uint64_t>("duplicate", share, [&](std::uint64_t duplicate) {
-    topology.link_duplicate_per_mille = static_cast<std::uint32_t>(duplicate);
-  });
-  network.read<std::uint64_t>("rate", rate,
-                              [&](std::uint64_t bytes) { topology.link_bytes_per_second = bytes; });
+  }
+  network.read("loss", share, topology.link_loss_per_mille);
+  network.read("duplicate", share, topology.link_duplicate_per_mille);
+  network.read("rate", rate, topology.link_bytes_per_second);
   network.finish({"delay", "loss", "duplicate", "rate"});
 }
 
 void Reader::read_disk(const YAML::Node& node) {
   if (!node.IsDefined()) return;
   Mapping disk(node, "The disk", problems_);
-  disk.read<Range>("sync", range, [&](const Range& sync) {
+  if (Range sync; disk.read("sync", range, sync)) {
     scenario_.topology.disk_sync_min = sync.min;
     scenario_.topology.disk_sync_max = sync.max;
-  });
+  }
   disk.finish({"sync"});
 }
 
@@ -252,11 +233,9 @@ std::optional<std::uint32_t> Reader::read_count_or_names(Mapping& root, const st
                                                          std::uint32_t most,
                                                          NameObjects name_objects) {
   const YAML::Node node = root.take(key);
-  std::optional<std::uint32_t> found;
   if (!node.IsDefined() || !node.IsSequence()) {
-    root.read<std::uint64_t>(key, count(1, most),
-                             [&](std::uint64_t read) { found = static_cast<std::uint32_t>(read); });
-    return found;
+    std::uint32_t number = 0;
+    return root.read(key, count(1, most), number) ? std::optional(number) : std::nullopt;
   }
   std::vector<std::string> list;
   for (const YAML::Node& name : node) list.push_back(name.IsScalar() ? name.Scalar() : "");
@@ -276,25 +255,19 @@ void Reader::read_topology(Mapping& root) {
   topology.nodes_position = root.position_of_key("nodes");
   topology.leader = root.text("leader").value_or("");
   topology.leader_position = root.position_of_key("leader");
-  root.read<std::uint64_t>("node-memory", size,
-                           [&](std::uint64_t bytes) { topology.node_memory_bytes = bytes; });
-  root.read<std::uint64_t>("prepare-rate", rate,
-                           [&](std::uint64_t bytes) { topology.prepare_bytes_per_second = bytes; });
-  root.read<Duration>("guest-quantum", positive_duration,
-                      [&](Duration quantum) { topology.guest_quantum = quantum; });
-  root.read<std::uint64_t>("compact-every", count(1, 1'000'000),
-                           [&](std::uint64_t entries) { topology.compact_every = entries; });
+  root.read("node-memory", parse_size, topology.node_memory_bytes);
+  root.read("prepare-rate", rate, topology.prepare_bytes_per_second);
+  root.read("guest-quantum", positive_duration, topology.guest_quantum);
+  root.read("compact-every", count(1, 1'000'000), topology.compact_every);
   if (root.has("pace")) {
     problems_.add(root.position_of_key("pace"),
                   "The key pace no longer exists: every scenario runs the protocol of real nodes.",
                   "Remove it.");
     YAML::Node(root.node()).remove("pace");  // Otherwise, it would also be reported as unknown.
   }
-  root.read<std::string>("profile", profile,
-                         [&](const std::string& name) { topology.settings["Profile"] = name; });
-  root.read<bool>("realistic", flag, [&](bool is_on) { is_realistic_ = is_on; });
-  root.read<std::string>("witness", witness,
-                         [&](const std::string& kind) { topology.witness = kind; });
+  if (std::string name; root.read("profile", profile, name)) topology.settings["Profile"] = name;
+  root.read("realistic", flag, is_realistic_);
+  root.read("witness", witness, topology.witness);
   read_settings(root.take("settings"));
   // An imported file may name a profile, so apply_import() decides for it.
   if (is_realistic_ && !root.has("import") && !scenario_.imported.cluster)
@@ -400,16 +373,16 @@ void Reader::read_vm(const std::string& name, const YAML::Node& node, const Posi
     Mapping mapping(node, "A VM", problems_);
     if (!mapping.is_valid()) return;
     vm.owner = mapping.text("owner").value_or("");
-    mapping.read<bool>("start", flag, [&](bool start) { vm.start = start; });
+    mapping.read("start", flag, vm.start);
     std::vector<std::string_view> keys = {"owner", "start"};
     for (const request::Argument& option : request::find_form(create.verb)->options) {
       const std::string_view key = std::string_view(option.name()).substr(2);
       if (key == "owner" || key == "start") continue;
       keys.push_back(key);
       if (option.is_flag()) {
-        mapping.read<bool>(std::string(key), flag, [&](bool is_set) {
-          if (is_set) create.options[option.name()] = "";
-        });
+        bool is_set = false;
+        mapping.read(std::string(key), flag, is_set);
+        if (is_set) create.options[option.name()] = "";
       } else if (const auto text = mapping.text(std::string(key))) {
         create.options[option.name()] = *text;
       }
@@ -456,16 +429,11 @@ void Reader::read_left_broken(const YAML::Node& node) {
 }
 
 void Reader::read_end(Mapping& root) {
-  root.read<std::uint64_t>("seed", count(0, std::numeric_limits<std::uint64_t>::max()),
-                           [&](std::uint64_t seed) { scenario_.seed = seed; });
-  root.read<std::uint64_t>("writers", count(0, kMostWriters), [&](std::uint64_t writers) {
-    scenario_.writers = static_cast<std::uint32_t>(writers);
-  });
-  root.read<Duration>("recovery", duration,
-                      [&](Duration recovery) { scenario_.recovery = recovery; });
-  root.read<bool>("virtual-only", flag, [&](bool only) { scenario_.virtual_only = only; });
-  root.read<std::string>("plant", any_text,
-                         [&](const std::string& plant) { scenario_.plant = plant; });
+  root.read("seed", count(0, std::numeric_limits<std::uint64_t>::max()), scenario_.seed);
+  root.read("writers", count(0, kMostWriters), scenario_.writers);
+  root.read("recovery", parse_duration, scenario_.recovery);
+  root.read("virtual-only", flag, scenario_.virtual_only);
+  scenario_.plant = root.text("plant").value_or("");
   scenario_.plant_position = root.position_of_key("plant");
   scenario_.left_broken_position = root.position_of_key("left-broken");
   read_left_broken(root.take("left-broken"));
@@ -484,8 +452,7 @@ void Reader::read_scenario(const YAML::Node& node) {
   Mapping root(node, "A scenario", problems_);
   if (!root.is_valid()) return;
   read_version(root);
-  root.read<std::string>("name", scenario_name,
-                         [&](const std::string& name) { scenario_.given_name = name; });
+  root.read("name", scenario_name, scenario_.given_name);
   scenario_.description = root.text("description").value_or("");
   read_topology(root);
   if (root.has("import")) {

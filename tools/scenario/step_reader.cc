@@ -119,7 +119,7 @@ std::optional<Effect> StepReader::expectation(Mapping& step) {
   std::optional<Condition> asked = condition(step, "expect");
   if (!asked) return std::nullopt;
   Expect expect{std::move(*asked), 0};
-  step.read<Duration>("within", parse_duration, [&](Duration within) { expect.within = within; });
+  step.read("within", parse_duration, expect.within);
   return expect;
 }
 
@@ -127,7 +127,7 @@ std::optional<Effect> StepReader::hold(Mapping& step) {
   std::optional<Condition> asked = condition(step, "hold");
   if (!asked) return std::nullopt;
   Hold hold{std::move(*asked), 0};
-  step.read<Duration>("for", parse_duration, [&](Duration time) { hold.throughout = time; });
+  step.read("for", parse_duration, hold.throughout);
   if (step.has("for") && step.has("during")) {
     problems_.add(step.position(), "A hold step cannot have both 'for' and 'during'.",
                   "Remove 'for', and end the steps under 'during' with a pause.");
@@ -177,18 +177,16 @@ std::optional<Effect> StepReader::effect(Mapping& step, Position& position) {
     if (!label) return std::nullopt;
     return Heal{*label == "all" ? "" : *label};
   }
-  std::optional<Effect> pause;
-  step.read<Duration>("pause", parse_duration, [&](Duration time) { pause = Pause{time}; });
-  return pause;
+  if (Pause pause; step.read("pause", parse_duration, pause.duration)) return pause;
+  return std::nullopt;
 }
 
 std::optional<Step> StepReader::step(Mapping& mapping) {
   if (!mapping.is_valid()) return std::nullopt;
   Step read;
-  mapping.read<Duration>("at", parse_duration, [&](Duration at) { read.at = at; });
+  mapping.read("at", parse_duration, read.at);
   if (mapping.has("when")) read.when = condition(mapping, "when");
-  mapping.read<Duration>("when-within", parse_duration,
-                         [&](Duration time) { read.when_within = time; });
+  mapping.read("when-within", parse_duration, read.when_within);
   only_beside(mapping, "when-within", "when");
   std::optional<Effect> what = effect(mapping, read.position);
   mapping.finish({"at", "when", "when-within", "do", "refused", "answer", "fault", "label", "heal",
@@ -206,10 +204,9 @@ std::optional<Reaction> StepReader::reaction(const YAML::Node& node) {
   if (!mapping.has("when")) {
     problems_.add(mapping.position(), "A reaction needs a condition.", "Add when: ...");
   }
-  mapping.read<Duration>("after", parse_duration, [&](Duration delay) { read.delay = delay; });
+  mapping.read("after", parse_duration, read.delay);
   const auto times = [](const std::string& text) { return parse_count(text, 1, 1000); };
-  mapping.read<std::uint64_t>(
-      "times", times, [&](std::uint64_t most) { read.times = static_cast<std::uint32_t>(most); });
+  mapping.read("times", times, read.times);
   std::optional<Effect> what = effect(mapping, read.position);
   mapping.finish({"when", "after", "times", "do", "refused", "answer", "fault", "label", "heal"});
   if (!when || !what) return std::nullopt;

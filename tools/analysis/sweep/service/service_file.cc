@@ -36,8 +36,7 @@ class ServiceReader {
     const bool has_own_address = file_.services.size() == 1;
     file_.workload = command_in(top, "workload", has_own_address);
     file_.check = command_in(top, "check", has_own_address);
-    top.read<Duration>("max-unavailable", parse_duration,
-                       [this](Duration most) { file_.max_unavailable = most; });
+    top.read("max-unavailable", parse_duration, file_.max_unavailable);
     top.finish({kVersionKey, "services", "workload", "check", "max-unavailable"});
     return file_;
   }
