@@ -108,10 +108,6 @@ std::optional<std::string> canonical_choice(const Field& field, std::string_view
   return std::nullopt;
 }
 
-bool is_node_name(std::string_view text) {
-  return is_node_number(request::node_named(text));
-}
-
 }  // namespace
 
 std::span<const Subject> subjects() {
@@ -161,29 +157,18 @@ std::optional<std::string> canonical(const Field& field, std::string_view typed)
     case FieldType::kFlag:
       if (typed == "true" || typed == "false") return std::string(typed);
       return std::nullopt;
-    case FieldType::kNumber:
-    case FieldType::kStatus: {
-      const auto number = parse_unsigned(typed);
-      if (!number) return std::nullopt;
-      return std::to_string(number.value());
-    }
     case FieldType::kDuration: {
       const Result<Duration> duration = parse_duration(typed);
       return duration ? std::optional(exact_duration(duration.value())) : std::nullopt;
     }
     case FieldType::kNode:
-      if (typed == "none" || is_node_name(typed)) return std::string(typed);
+      if (typed == "none" || is_node_number(request::node_named(typed))) return std::string(typed);
       return std::nullopt;
     case FieldType::kChoice:
       return canonical_choice(field, typed);
-    case FieldType::kCode: {
-      const std::optional<Code> code = code_named(typed);
-      return code ? code_name(*code) : std::string(typed);
-    }
-    case FieldType::kText:
+    default:
       return std::string(typed);
   }
-  return std::nullopt;
 }
 
 Result<PropertyPath> parse_property_path(const std::string& path) {

@@ -51,7 +51,7 @@ const Subject* find_subject(std::string_view name);
 const Field* find_field(std::string_view subject, std::string_view name);
 
 // The canonical text of a typed value: "Data Transfer" and "2" of migration().state are
-// "DataTransfer". Nothing if the field cannot have it.
+// "DataTransfer". Nothing if the field cannot have it. OperandType checks numbers and error codes.
 std::optional<std::string> canonical(const Field& field, std::string_view typed);
 
 // The object of property(), such as "group/web/Priority".

@@ -234,15 +234,11 @@ void Linter::check_has_effect(const request::Form& verb, const Action& action,
 
 // An action that has to be refused may name what does not exist.
 void Linter::check_action(const Do& done, const Position& position) {
-  const request::Form* verb = find_action(done.action.verb);
-  if (verb == nullptr) {
-    return add(position, "\"" + shortened(done.action.verb) + "\" is not an action.",
-               "Correct it.");
-  }
-  check_has_effect(*verb, done.action, position);
+  const request::Form& verb = *find_action(done.action.verb);
+  check_has_effect(verb, done.action, position);
   check_migration_fault(done.action, position);
   if (done.answer != Do::Answer::kAccepted && !is_of_launcher(done.action.verb)) return;
-  if (is_of_cluster(done.action.verb) || done.action.words.size() < verb->words.size()) return;
+  if (is_of_cluster(done.action.verb) || done.action.words.size() < verb.words.size()) return;
   const auto misuse = request::usage_error(done.action);
   const bool is_checked = done.answer == Do::Answer::kAccepted;
   if (misuse && is_checked) add(position, misuse->message, misuse->next);
@@ -349,11 +345,7 @@ void Linter::check_fault_can_run(const fault::Order& order, const Position& posi
 void Linter::check_operand(const Operand& operand, const Position& position) {
   if (operand.counted) return;
   if (!wildcard_kind(operand)) check_object(operand, position);
-  const Field* field = find_field(operand.subject, operand.field);
-  if (field == nullptr) {
-    add(position, "\"" + operand.subject + "\" has no field \"" + operand.field + "\".",
-        "Correct it.");
-  } else if (field->is_virtual_only && !scenario_.virtual_only) {
+  if (find_field(operand.subject, operand.field)->is_virtual_only && !scenario_.virtual_only) {
     add(position, "Only the simulation can observe " + operand.subject + "." + operand.field + ".",
         "Use another field, or write virtual-only: true and the reason in the README.");
   }

@@ -198,10 +198,6 @@ void NameLinter::check_object(const Operand& comparison, const Position& positio
             "\".",
         "Write task(last), or give a `do` step this label.");
   }
-  if (subject == "property" && object.find('/') == std::string::npos) {
-    add(position, "A property has to be named together with its object.",
-        "Write it like property(web/StartMemory).");
-  }
   if (subject == "group" || subject == "resource" || subject == "volume") {
     check_can_exist({*object_kind_named(subject), object}, position);
   }
