@@ -3,18 +3,10 @@
 namespace failsim::scenario {
 namespace {
 
-// What holds when a step ends, if it says so; and what has to hold the moment it begins.
-const Condition* holds_after(const Step& step) {
-  if (const auto* expect = std::get_if<Expect>(&step.effect)) return &expect->condition;
-  if (const auto* hold = std::get_if<Hold>(&step.effect)) return &hold->condition;
-  return nullptr;
-}
-
+// Returns the condition that has to hold at the moment the step begins, or null.
 const Condition* needed_at_once(const Step& step) {
   const auto* expect = std::get_if<Expect>(&step.effect);
-  if (expect != nullptr && expect->within == 0) return &expect->condition;
-  if (const auto* hold = std::get_if<Hold>(&step.effect)) return &hold->condition;
-  return nullptr;
+  return expect != nullptr && expect->within != 0 ? nullptr : condition_in(step.effect);
 }
 
 bool contradict(const Condition& one, const Condition& other) {
@@ -28,7 +20,7 @@ bool contradict(const Condition& one, const Condition& other) {
 
 std::vector<Problem> contradictions(const Scenario& scenario) {
   std::vector<Problem> problems;
-  const Step* before = nullptr;
+  const Condition* known = nullptr;  // It holds when the previous step ends.
   for (const Step& step : scenario.steps) {
     const Condition* needed = needed_at_once(step);
     if (needed != nullptr && step.when && contradict(*step.when, *needed)) {
@@ -36,7 +28,6 @@ std::vector<Problem> contradictions(const Scenario& scenario) {
           {step.position, "This condition contradicts the step's own trigger.",
            "The step starts as soon as the trigger is true. Give it a deadline with 'within'."});
     }
-    const Condition* known = before == nullptr ? nullptr : holds_after(*before);
     const bool follows_at_once = known != nullptr && !step.when && !step.at;
     if (needed != nullptr && follows_at_once && contradict(*known, *needed)) {
       problems.push_back({step.position,
@@ -45,7 +36,7 @@ std::vector<Problem> contradictions(const Scenario& scenario) {
                               to_text(*known) + " and " + to_text(*needed) + ".",
                           "Give it a deadline with 'within', or change one of the steps."});
     }
-    before = &step;
+    known = condition_in(step.effect);
   }
   return problems;
 }

@@ -11,9 +11,9 @@ namespace {
 
 constexpr Duration kLongestAnswer = 30 * kSecond;  // of an action
 
-// How long a step may take at most, its trigger included.
+// How long a step may take at most, once its trigger has fired.
 Duration longest(const Step& step) {
-  Duration time = step.when ? step.when_within : 0;
+  Duration time = 0;
   if (std::holds_alternative<Do>(step.effect)) time += kLongestAnswer;
   if (const auto* expect = std::get_if<Expect>(&step.effect)) time += expect->within;
   if (const auto* hold = std::get_if<Hold>(&step.effect)) time += hold->throughout;
@@ -104,7 +104,7 @@ void Follower::perform(const Step& step) {
              (heal->label.empty() || heal->label == entry.second.label);
     });
   }
-  pass(longest(step) - (step.when ? step.when_within : 0));
+  pass(longest(step));
 }
 
 bool Follower::reactions_may_start_nodes() const {

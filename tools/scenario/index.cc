@@ -52,13 +52,6 @@ void add(const Effect& effect, Content& content) {
                                                                          : "life");
 }
 
-Content content_of(const Scenario& scenario) {
-  Content content;
-  for (const Step& step : scenario.steps) add(step.effect, content);
-  for (const Reaction& reaction : scenario.reactions) add(reaction.effect, content);
-  return content;
-}
-
 std::string_view theme_of(const Content& content) {
   std::string_view theme = kThemes.front().group;
   for (const Theme& one : kThemes) {
@@ -89,7 +82,8 @@ std::string row_of(const Scenario& scenario, const Content& content) {
 std::string index_page(const std::vector<Scenario>& scenarios) {
   std::map<std::string_view, std::map<std::string, std::string>> rows;
   for (const Scenario& scenario : scenarios) {
-    const Content content = content_of(scenario);
+    Content content;
+    for (const Effect* effect : effects_of(scenario)) add(*effect, content);
     rows[theme_of(content)][scenario.name] = row_of(scenario, content);
   }
   std::string page =

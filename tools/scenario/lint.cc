@@ -41,7 +41,6 @@ class Linter : private NameLinter {
   void check_vm_properties(const Vm& vm);
   void check_left_broken();
   void check_order_of_times();
-  void check_step(const Step& step);
   void check_effect(const Effect& effect, const Position& position);
   void check_has_effect(const request::Form& verb, const Action& action, const Position& position);
   void check_action(const Do& done, const Position& position);
@@ -189,18 +188,10 @@ void Linter::check_order_of_times() {
   }
 }
 
-void Linter::check_step(const Step& step) {
-  if (step.when) check_condition(*step.when, step.position);
-  check_effect(step.effect, step.position);
-}
-
 void Linter::check_effect(const Effect& effect, const Position& position) {
   if (const auto* done = std::get_if<Do>(&effect)) check_action(*done, position);
   if (const auto* inject = std::get_if<Inject>(&effect)) check_fault(inject->order, position);
-  if (const auto* expect = std::get_if<Expect>(&effect)) {
-    check_condition(expect->condition, position);
-  }
-  if (const auto* hold = std::get_if<Hold>(&effect)) check_condition(hold->condition, position);
+  if (const Condition* condition = condition_in(effect)) check_condition(*condition, position);
   const auto* heal = std::get_if<Heal>(&effect);
   if (heal != nullptr && !heal->label.empty() && !labels_.contains(heal->label)) {
     const std::vector<std::string_view> known(labels_.begin(), labels_.end());
@@ -370,7 +361,10 @@ std::vector<Problem> Linter::run() {
   if (!problems_.empty()) return std::move(problems_);  // The import has failed.
   check_topology();
   check_plant();
-  for (const Step& step : scenario_.steps) check_step(step);
+  for (const Step& step : scenario_.steps) {
+    if (step.when) check_condition(*step.when, step.position);
+    check_effect(step.effect, step.position);
+  }
   for (const Reaction& reaction : scenario_.reactions) {
     check_condition(reaction.when, reaction.position);
     check_effect(reaction.effect, reaction.position);

@@ -29,15 +29,6 @@ bool is_new_name(const Scenario& scenario, const ObjectName& object) {
   });
 }
 
-void note_names(const Effect& effect, std::set<std::string>& vms, std::set<std::string>& labels) {
-  const auto* done = std::get_if<Do>(&effect);
-  if (done != nullptr && done->action.verb == "vm create") {
-    vms.insert(done->action.words.begin(), done->action.words.end());
-  }
-  const auto* inject = std::get_if<Inject>(&effect);
-  if (inject != nullptr && !inject->label.empty()) labels.insert(inject->label);
-}
-
 }  // namespace
 
 NameLinter::NameLinter(const Scenario& scenario) : scenario_(scenario) {
@@ -54,9 +45,11 @@ NameLinter::NameLinter(const Scenario& scenario) : scenario_(scenario) {
   for (const Effect* effect : effects_of(scenario)) {
     const auto* done = std::get_if<Do>(effect);
     if (done != nullptr && !done->label.empty()) command_labels_.insert(done->label);
+    if (done != nullptr && done->action.verb == "vm create")
+      vms_.insert(done->action.words.begin(), done->action.words.end());
+    const auto* inject = std::get_if<Inject>(effect);
+    if (inject != nullptr && !inject->label.empty()) labels_.insert(inject->label);
   }
-  for (const Step& step : scenario.steps) note_names(step.effect, vms_, labels_);
-  for (const Reaction& reaction : scenario.reactions) note_names(reaction.effect, vms_, labels_);
 }
 
 bool NameLinter::check_node(const std::string& name, const Position& position) {

@@ -26,22 +26,20 @@ void use_in_path(std::string& path, const ClusterNames& names) {
 
 AllNodes all_nodes(const Scenario& scenario) {
   AllNodes all{nth_node(scenario.topology.nodes), scenario.topology.names};
-  const auto take = [&all](const Effect& effect) {
-    const auto* done = std::get_if<Do>(&effect);
-    if (done == nullptr || done->action.verb != "node add") return;
+  for (const Effect* effect : effects_of(scenario)) {
+    const auto* done = std::get_if<Do>(effect);
+    if (done == nullptr || done->action.verb != "node add") continue;
     const std::string name =
         done->action.words.empty() ? node_name(all.last + 1) : done->action.words[0];
     if (const NodeId numbered = request::node_named(name); numbered != kNoNode) {
       if (numbered > all.last && numbered <= kLastNode) all.last = numbered;
     } else if (all.names.find_node(name) != kNoNode) {
-      return;  // It takes the ID of the evicted node of that name.
+      continue;  // It takes the ID of the evicted node of that name.
     } else if (done->answer != Do::Answer::kRefused && all.last < kLastNode &&
                !node_name_refused(name, all.last + 1, all.names)) {
       all.names.name_node(++all.last, name);
     }
-  };
-  for (const Step& step : scenario.steps) take(step.effect);
-  for (const Reaction& reaction : scenario.reactions) take(reaction.effect);
+  }
   return all;
 }
 

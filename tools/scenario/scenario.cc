@@ -2,6 +2,12 @@
 
 namespace failsim::scenario {
 
+const Condition* condition_in(const Effect& effect) {
+  if (const auto* expect = std::get_if<Expect>(&effect)) return &expect->condition;
+  if (const auto* hold = std::get_if<Hold>(&effect)) return &hold->condition;
+  return nullptr;
+}
+
 std::vector<const Effect*> effects_of(const Scenario& scenario) {
   std::vector<const Effect*> effects;
   effects.reserve(scenario.steps.size() + scenario.reactions.size());
@@ -22,9 +28,7 @@ std::vector<const Condition*> conditions_of(const Scenario& scenario) {
   std::vector<const Condition*> conditions;
   for (const Step& step : scenario.steps) {
     if (step.when) conditions.push_back(&*step.when);
-    if (const auto* expect = std::get_if<Expect>(&step.effect))
-      conditions.push_back(&expect->condition);
-    if (const auto* hold = std::get_if<Hold>(&step.effect)) conditions.push_back(&hold->condition);
+    if (const Condition* condition = condition_in(step.effect)) conditions.push_back(condition);
   }
   for (const Reaction& reaction : scenario.reactions) conditions.push_back(&reaction.when);
   return conditions;

@@ -178,6 +178,9 @@ struct Scenario {
   Position plant_position;
 };
 
+// Returns the condition of an Expect or a Hold, and null for any other effect.
+const Condition* condition_in(const Effect& effect);
+
 // These three cover the steps and the reactions.
 std::vector<const Effect*> effects_of(const Scenario& scenario);
 std::vector<const Action*> actions_of(const Scenario& scenario);
