@@ -15,15 +15,9 @@ namespace {
 
 // ---- As text ------------------------------------------------------------------------------------
 
-// What the parser takes for a value without quotes.
-bool is_plain_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
-         c == '-' || c == '.' || c == '/' || c == ':' || c == ';';
-}
-
 // `closing` is the text that would end it early in double quotes.
 std::string plain_or_quoted(const std::string& text, bool is_plain, std::string_view closing) {
-  if (is_plain && !text.empty() && std::all_of(text.begin(), text.end(), is_plain_letter)) {
+  if (is_plain && !text.empty() && std::all_of(text.begin(), text.end(), is_value_letter)) {
     return text;
   }
   return text.find(closing) == std::string::npos ? "\"" + text + "\"" : "'" + text + "'";

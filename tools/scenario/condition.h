@@ -60,6 +60,9 @@ struct Condition {
 // in `at` if given.
 Result<Condition> parse_condition(std::string_view text, std::size_t* at = nullptr,
                                   const ClusterNames& names = {});
+// Returns true if the parser accepts the character in a value without quotes.
+bool is_value_letter(char c);
+
 std::string to_text(const Condition& condition);
 std::string to_text(const Operand& operand);
 // "vm(web)", or "vm(\"SQL Server\")".

@@ -19,10 +19,6 @@ bool is_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-bool is_value_letter(char c) {
-  return is_letter(c) || c == '-' || c == '.' || c == '/' || c == ':' || c == ';';
-}
-
 const std::string& name_of(const Operand& operand) {
   return operand.counted ? operand.subject : operand.field;
 }
@@ -350,6 +346,10 @@ Result<Condition> parse_condition(std::string_view text, std::size_t* at,
   if (condition) return std::move(*condition);
   if (at != nullptr) *at = parser.at();
   return parser.error();
+}
+
+bool is_value_letter(char c) {
+  return is_letter(c) || c == '-' || c == '.' || c == '/' || c == ':' || c == ';';
 }
 
 }  // namespace failsim::scenario

@@ -1,7 +1,6 @@
 #include "tools/scenario/field.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <limits>
 #include <unordered_map>
@@ -20,10 +19,6 @@
 
 namespace failsim::scenario {
 namespace {
-
-constexpr std::array<std::string_view, 3> kDigests = {"Unknown", "Match", "Mismatch"};
-constexpr std::array<std::string_view, 4> kRoles = {"Follower", "PreCandidate", "Candidate",
-                                                    "Leader"};
 
 constexpr Subject kObservedSubjects[] = {
     {"answer", ""}, {"property", "OBJECT/NAME"}, {"fault", "LABEL"}, {"event", "KIND or ID"}};

@@ -39,6 +39,10 @@ struct Field {
   const model::Property* property = nullptr;
 };
 
+// These choices are in the order of pb::MigrationStatistics::Digest and of raft::Role.
+inline constexpr std::string_view kDigests[] = {"Unknown", "Match", "Mismatch"};
+inline constexpr std::string_view kRoles[] = {"Follower", "PreCandidate", "Candidate", "Leader"};
+
 struct Subject {
   std::string_view name;
   std::string_view object;  // what stands in parentheses: "VM"; empty: nothing does

@@ -1,6 +1,7 @@
 #include "tools/scenario/processes/property_writer.h"
 
 #include "cluster/base/random.h"
+#include "tools/control/cluster.h"
 
 namespace failsim::cli {
 namespace {
@@ -9,9 +10,7 @@ constexpr Client::Milliseconds kAgain{100};
 
 // Nobody can answer now; otherwise the answer is wrong.
 bool is_absent(const Failure& failure) {
-  const Code code = failure.error.code;
-  return code == Code::kNoQuorum || code == Code::kNotReady || code == Code::kTimeout ||
-         code == Code::kConnectionRefused || code == Code::kClusterBusy;
+  return control::is_absence(failure) || failure.error.code == Code::kClusterBusy;
 }
 
 }  // namespace

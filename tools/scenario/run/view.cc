@@ -25,17 +25,6 @@ std::string job_state_text(std::uint32_t number) {
   return state ? std::string(failsim::name(*state)) : "none";
 }
 
-std::string digest_text(const pb::MigrationStatistics& statistics) {
-  switch (statistics.digest()) {
-    case pb::MigrationStatistics::DIGEST_MATCH:
-      return "Match";
-    case pb::MigrationStatistics::DIGEST_MISMATCH:
-      return "Mismatch";
-    default:
-      return "Unknown";
-  }
-}
-
 // The HTTP API accepts the name of an object in any letter case.
 std::string stored_name(const ClusterState& state, const ObjectName& object) {
   if (object.kind == ObjectKind::kVm || object.kind == ObjectKind::kGroup)
@@ -163,7 +152,7 @@ View::Text View::look_at_migration(const std::string& vm, std::string_view field
   if (field == "round")
     return std::to_string(std::max(job.statistics().rounds(), cluster_.rounds_sent(*task)));
   if (field == "not_converging") return flag(!job.statistics().not_converging().empty());
-  if (field == "digest") return digest_text(job.statistics());
+  if (field == "digest") return std::string(kDigests[job.statistics().digest()]);
   return std::nullopt;
 }
 

@@ -4,23 +4,6 @@
 #include "tools/backend/simulation/sender.h"
 
 namespace failsim::scenario {
-namespace {
-
-std::string role_text(raft::Role role) {
-  switch (role) {
-    case raft::Role::kFollower:
-      return "Follower";
-    case raft::Role::kPreCandidate:
-      return "PreCandidate";
-    case raft::Role::kCandidate:
-      return "Candidate";
-    case raft::Role::kLeader:
-      return "Leader";
-  }
-  return "";
-}
-
-}  // namespace
 
 model::LiveReports transfers_in(sim::World& world, const ClusterState& state) {
   model::LiveReports live;
@@ -179,7 +162,7 @@ std::optional<std::string> VirtualObserver::internal_field(const std::string& ob
   const NodeId node = world_.names().find_node(object);
   if (field == "caught_up") return has_caught_up(node, leader()) ? "true" : "false";
   if (field != "role" || !world_.is_running(node)) return std::nullopt;
-  return role_text(world_.member(node).log().role());
+  return std::string(kRoles[static_cast<std::size_t>(world_.member(node).log().role())]);
 }
 
 }  // namespace failsim::scenario
