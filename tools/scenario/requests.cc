@@ -55,11 +55,6 @@ TaskId task_of(const std::string& word, const NewestJob& newest_job) {
   return parse_count(word, 1, std::numeric_limits<TaskId>::max()).take();
 }
 
-// A CIM interval as it was typed, rather than a duration.
-bool is_interval(const std::string& text) {
-  return text.size() == 25 || text.find_first_of(":*") != std::string::npos;
-}
-
 Result<pb::Request> control(const Action& action, std::uint32_t nodes, const ClusterNames& names) {
   const std::string& code = action.words[1];
   const std::string named = control_input(code, action.option("--to"), action.option("--action"));
@@ -75,16 +70,14 @@ Result<pb::Request> request_state_change(const Action& action, const NewestJob& 
   change.set_job(task_of(action.words[0], newest_job));
   const std::string& typed = action.words[1];
   const auto number = parse_count(typed, 0, std::numeric_limits<std::uint32_t>::max());
-  std::uint32_t state = number ? static_cast<std::uint32_t>(number.value()) : 0;
-  for (std::uint32_t named = 2; named <= 6 && !number; ++named) {
-    if (boost::iequals(requested_state_name(named), typed)) state = named;
-  }
-  if (state == 0 && !number) {
+  const auto state =
+      number ? static_cast<std::uint32_t>(number.value()) : requested_state_named(typed);
+  if (!state) {
     return Error{Code::kInvalidParameter,
                  "\"" + shortened(typed) + "\" is not a state that can be requested.",
                  "Give a number, or Start, Suspend, Terminate, Kill or Service."};
   }
-  change.set_requested_state(state);
+  change.set_requested_state(*state);
   if (action.has("--timeout") && !has_malformed_interval(action)) {
     const std::string text = action.option("--timeout");
     const auto period = is_interval(text) ? parse_interval(text) : parse_duration(text);
@@ -95,6 +88,17 @@ Result<pb::Request> request_state_change(const Action& action, const NewestJob& 
 }
 
 }  // namespace
+
+std::optional<std::uint32_t> requested_state_named(const std::string& typed) {
+  for (std::uint32_t number = 2; number <= 6; ++number) {
+    if (boost::iequals(requested_state_name(number), typed)) return number;
+  }
+  return std::nullopt;
+}
+
+bool is_interval(const std::string& text) {
+  return text.size() == 25 || text.find_first_of(":*") != std::string::npos;
+}
 
 bool has_malformed_interval(const Action& action) {
   if (action.verb != "job request-state-change") return false;

@@ -15,6 +15,12 @@ namespace failsim::scenario {
 
 using request::node_named;
 
+// These read the arguments of `job request-state-change`, also for the command line. The first
+// returns the number of a state such as "suspend", in any letter case. The second returns true if
+// a timeout is written as a CIM interval, valid or not, and false for a duration.
+std::optional<std::uint32_t> requested_state_named(const std::string& typed);
+bool is_interval(const std::string& text);
+
 // Whether it is a request-state-change whose period looks like a CIM interval and is none. That is
 // no error of the interface but an answer of the job, 32773, and nothing is requested.
 bool has_malformed_interval(const Action& action);

@@ -2,14 +2,13 @@
 #include <algorithm>
 #include <limits>
 
-#include <boost/algorithm/string/predicate.hpp>
-
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "cluster/migration/outcome_words.h"
 #include "node/model/classes.h"
 #include "tools/cli/listing.h"
 #include "tools/cli/verb.h"
+#include "tools/scenario/requests.h"
 
 namespace failsim::cli {
 namespace {
@@ -21,12 +20,8 @@ std::uint64_t job_id(const Arguments& arguments) {
 // A number as it is, however reserved: the job's answer to it is the documented one.
 std::uint64_t requested_state(const Arguments& arguments) {
   const std::string text = arguments.text("STATE");
-  for (std::uint32_t number = 2; number <= 6; ++number) {
-    if (boost::iequals(requested_state_name(number), text)) return number;
-  }
-  if (parse_count(text, 0, std::numeric_limits<std::uint32_t>::max())) {
-    return arguments.count("STATE", 0, std::numeric_limits<std::uint32_t>::max());
-  }
+  if (const auto named = scenario::requested_state_named(text)) return *named;
+  if (const auto number = parse_count(text, 0, UINT32_MAX)) return number.value();
   fail_usage("STATE: \"" + shortened(text) + "\" is not a valid requested state.",
              "Give a number, or Start, Suspend, Terminate, Kill or Service.");
 }
@@ -35,8 +30,7 @@ std::uint64_t requested_state(const Arguments& arguments) {
 json::value timeout_period(const Arguments& arguments) {
   if (!arguments.given("--timeout")) return nullptr;
   const std::string text = arguments.text("--timeout");
-  const bool interval = text.size() == 25 || text.find_first_of(":*") != std::string::npos;
-  if (interval) return json::value(text);
+  if (scenario::is_interval(text)) return json::value(text);
   return json::value(format_interval(arguments.duration("--timeout")));
 }
 

@@ -1,7 +1,5 @@
 #include "tools/scenario/processes/action_requests.h"
 
-#include <boost/algorithm/string/predicate.hpp>
-
 #include "cluster/base/units.h"
 #include "cluster/migration/job.h"
 #include "tools/backend/client/directory.h"
@@ -34,11 +32,8 @@ std::string task_of(const std::string& word, const NewestJob& newest_job) {
 
 // The interface wants the name as it is written in the documents, or a number.
 std::string requested_state(const std::string& typed) {
-  for (std::uint32_t number = 2; number <= 6; ++number) {
-    const std::string name(requested_state_name(number));
-    if (boost::iequals(name, typed)) return name;
-  }
-  return typed;
+  const auto number = scenario::requested_state_named(typed);
+  return number ? std::string(requested_state_name(*number)) : typed;
 }
 
 ApiCall control(const Action& action) {
@@ -51,10 +46,8 @@ ApiCall control(const Action& action) {
 Result<ApiCall> request_state_change(const Action& action, const NewestJob& newest_job) {
   json::object body = {{"requested_state", requested_state(action.words[1])}, {"timeout", nullptr}};
   if (action.has("--timeout")) {
-    // A CIM interval as it was typed, or a duration.
     const std::string text = action.option("--timeout");
-    const bool is_interval = text.size() == 25 || text.find_first_of(":*") != std::string::npos;
-    if (is_interval) {
+    if (scenario::is_interval(text)) {
       body["timeout"] = text;
     } else {
       const auto period = parse_duration(text);
