@@ -16,7 +16,7 @@
 #include "tools/cli/side_by_side.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/processes/process_judge.h"
-#include "tools/scenario/processes/process_skip.h"
+#include "tools/scenario/processes/process_run.h"
 #include "tools/scenario/virtual/virtual_run.h"
 
 namespace failsim::cli {

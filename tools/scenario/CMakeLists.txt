@@ -12,7 +12,6 @@ add_library(scenario STATIC
   contradictions.cc
   down_nodes.cc
   event_tally.cc
-  event_text.cc
   fault_text.cc
   field.cc
   folder.cc
@@ -27,7 +26,6 @@ add_library(scenario STATIC
   own_names.cc
   pinned_events.cc
   reader.cc
-  request_text.cc
   requests.cc
   run/commands.cc
   run/faults.cc

@@ -1,4 +1,5 @@
-#include "tools/scenario/contradictions.h"
+// Expectations that no cluster can meet because they contradict each other.
+#include "tools/scenario/lint.h"
 
 namespace failsim::scenario {
 namespace {
@@ -18,6 +19,7 @@ bool contradict(const Condition& one, const Condition& other) {
 
 }  // namespace
 
+// Compares each step with its own trigger, and with a step that precedes it without a pause.
 std::vector<Problem> contradictions(const Scenario& scenario) {
   std::vector<Problem> problems;
   const Condition* known = nullptr;  // It holds when the previous step ends.

@@ -1,10 +1,10 @@
-#include "tools/scenario/down_nodes.h"
-
+// Faults and actions on a node that is certainly down when their step begins.
 #include <algorithm>
 #include <map>
 #include <string>
 
 #include "cluster/fault/effect_traits.h"
+#include "tools/scenario/lint.h"
 
 namespace failsim::scenario {
 namespace {
@@ -125,6 +125,9 @@ std::vector<Problem> Follower::run() {
 
 }  // namespace
 
+// Follows the named nodes through the steps. A node that a fault ended is back at the latest when
+// the lease of the fault is over; it counts as down only as long as the steps since then cannot
+// have taken that long.
 std::vector<Problem> faults_on_down_nodes(const Scenario& scenario) {
   return Follower(scenario).run();
 }

@@ -18,8 +18,6 @@
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/cluster_import.h"
 #include "tools/scenario/condition_count.h"
-#include "tools/scenario/contradictions.h"
-#include "tools/scenario/down_nodes.h"
 #include "tools/scenario/field.h"
 #include "tools/scenario/name_lint.h"
 #include "tools/scenario/requests.h"

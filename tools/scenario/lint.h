@@ -13,4 +13,8 @@ namespace failsim::scenario {
 // In the order of the steps; empty: the scenario may be started.
 std::vector<Problem> lint(const Scenario& scenario);
 
+// These two parts of lint() have files of their own.
+std::vector<Problem> contradictions(const Scenario& scenario);
+std::vector<Problem> faults_on_down_nodes(const Scenario& scenario);
+
 }  // namespace failsim::scenario

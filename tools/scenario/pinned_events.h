@@ -1,4 +1,4 @@
-// Compares the events of a run with the lines of events.expected.
+// Formats the events of a run as the lines of events.expected, and compares them with that file.
 //
 // The events of each object must be the same, and in the same order. The order between objects is
 // not compared, because it depends on the timing of messages.
@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "cluster/base/names.h"
+#include "cluster/proto/state.pb.h"
 #include "tools/scenario/outcome.h"
 
 namespace failsim::scenario {
@@ -23,5 +25,9 @@ struct EventDifference {
 // that no line expects.
 std::optional<EventDifference> first_event_difference(const std::vector<std::string>& expected,
                                                       const Outcome& outcome);
+
+// One line: "migration-state vm/web Setup -> Data Transfer @node-1 job_id=2". Without number and
+// time, without prose, and without what a faster disk would change (rounds, bytes, downtime).
+std::string event_text(const pb::EventRecord& event, const ClusterNames& names = {});
 
 }  // namespace failsim::scenario

@@ -1,8 +1,9 @@
 // The operator's actions as requests to the cluster: what the node's interface makes of the command
-// line's calls, for the virtual world.
+// line's calls, for the virtual world. Recorded sessions need the opposite direction.
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "cluster/base/error.h"
@@ -31,5 +32,12 @@ bool has_malformed_interval(const Action& action);
 Result<pb::Request> request_of(const Action& action, std::uint32_t nodes,
                                const std::function<TaskId(const std::string& vm)>& newest_job,
                                const ClusterNames& names = {});
+
+// How a task of the cluster is called where the action will be performed: "4" or "job(web)".
+using TaskWord = std::function<std::string(TaskId)>;
+
+// This is the inverse of request_of(), and leaves out the options that have their defaults. It
+// returns nothing for a request that is no operator's action, or that sets an undeclared property.
+std::optional<Action> action_of(const pb::Request& request, const TaskWord& task_word);
 
 }  // namespace failsim::scenario

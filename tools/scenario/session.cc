@@ -15,7 +15,7 @@
 #include "tools/scenario/action_plan.h"
 #include "tools/scenario/field.h"
 #include "tools/scenario/own_names.h"
-#include "tools/scenario/request_text.h"
+#include "tools/scenario/requests.h"
 #include "tools/scenario/session_journal.h"
 
 namespace failsim::scenario {

@@ -8,7 +8,7 @@
 #include "tools/backend/cluster_file/cluster_file.h"
 #include "tools/backend/cluster_file/yaml_text.h"
 #include "tools/scenario/fault_text.h"
-#include "tools/scenario/request_text.h"
+#include "tools/scenario/requests.h"
 #include "tools/scenario/yaml.h"
 
 namespace failsim::scenario {

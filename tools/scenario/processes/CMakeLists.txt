@@ -9,7 +9,6 @@ add_library(process_stage STATIC
   process_machines.cc
   process_observer.cc
   process_run.cc
-  process_skip.cc
   property_writer.cc
   sample.cc
   sampled_condition.cc

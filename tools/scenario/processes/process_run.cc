@@ -11,6 +11,7 @@
 #include "tools/backend/operations/cluster_evidence.h"
 #include "tools/backend/operations/supervised_cluster.h"
 #include "tools/scenario/cluster_import.h"
+#include "tools/scenario/field.h"
 #include "tools/scenario/processes/process_actions.h"
 #include "tools/scenario/processes/process_machines.h"
 #include "tools/scenario/processes/property_writer.h"
@@ -215,6 +216,26 @@ ProcessStory run_on_processes(const Scenario& scenario, const ClusterDirectory& 
   }
   story.facts = facts.all();
   return story;
+}
+
+std::optional<std::string> reason_to_skip(const scenario::Scenario& scenario) {
+  for (const scenario::Effect* effect : effects_of(scenario)) {
+    const auto* inject = std::get_if<scenario::Inject>(effect);
+    if (inject == nullptr || inject->order.kind->in_processes.is_performed) continue;
+    const fault::Kind& kind = *inject->order.kind;
+    return "the fault " + std::string(kind.name) +
+           " is not supported on real processes: " + std::string(kind.in_processes.reason);
+  }
+  for (const scenario::Condition* condition : conditions_of(scenario)) {
+    for (const scenario::Operand* operand : operands_of(*condition)) {
+      const scenario::Field* field = scenario::find_field(operand->subject, operand->field);
+      if (field != nullptr && field->is_virtual_only)
+        return "real processes do not expose " + operand->field;
+    }
+  }
+  if (!scenario.plant.empty()) return "real processes have no planted bugs";
+  if (scenario.virtual_only) return "it is virtual-only; its README says why";
+  return std::nullopt;
 }
 
 }  // namespace failsim::cli

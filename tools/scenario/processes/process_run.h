@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,5 +36,8 @@ struct ProcessStory {
 // The directory is deleted when this process exits, unless it is untied (tools/backend/tie.h).
 ProcessStory run_on_processes(const scenario::Scenario& scenario, const ClusterDirectory& directory,
                               std::chrono::milliseconds timeout, bool netns);
+
+// Why processes cannot play the scenario, as the rest of a sentence; nothing if they can.
+std::optional<std::string> reason_to_skip(const scenario::Scenario& scenario);
 
 }  // namespace failsim::cli

@@ -8,8 +8,8 @@
 #include "cluster/base/units.h"
 #include "cluster/event/event_table.h"
 #include "cluster/state/core_groups.h"
-#include "tools/scenario/event_text.h"
 #include "tools/scenario/own_names.h"
+#include "tools/scenario/pinned_events.h"
 #include "tools/scenario/run/preparation.h"
 #include "tools/scenario/run/status.h"
 
