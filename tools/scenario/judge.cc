@@ -50,10 +50,6 @@ std::optional<Complaint> judge(const Do& done, Code code, const std::string& mes
                                  ", but returned " + answer + " at " + now + "."};
 }
 
-std::optional<Complaint> judge_setup(const Action& action, Code code, const std::string& message) {
-  return judge(Do{action, Do::Answer::kAccepted, ""}, code, message, "the setup of the cluster");
-}
-
 Complaint too_late(const Expect& expect, const std::string& now, const Look& look) {
   const std::string time =
       expect.within == 0 ? "does not hold" : "did not become true within " + shown(expect.within);

@@ -18,8 +18,7 @@ struct Complaint {
 // Nothing if the answer to the action is as asked. `now`: the time of the run, as text.
 std::optional<Complaint> judge(const Do& done, Code code, const std::string& message,
                                const std::string& now);
-// The same for an action that prepares the cluster, which must be accepted.
-std::optional<Complaint> judge_setup(const Action& action, Code code, const std::string& message);
+
 Complaint too_late(const Expect& expect, const std::string& now, const Look& look);
 Complaint broken(const Hold& hold, const std::string& now, const Look& look);
 Complaint never_came(const Condition& when, Duration within, const std::string& now,

@@ -18,11 +18,16 @@ class Checker;
 namespace failsim::scenario {
 
 class LeadUp;
+struct Inject;
 
 using history::name;
 using history::Verdict;
 using history::verdict_of;
 using history::worse;
+
+// What became of the faults of a run, by their place in the scenario that was run: of each, time
+// after time, whether it was injected. One that never struck counts as refused once.
+using FaultCourse = std::map<const Inject*, std::vector<bool>>;
 
 struct Outcome {
   Verdict verdict = Verdict::kPass;

@@ -39,19 +39,4 @@ pb::Request creation_request(const Vm& vm, const ClusterNames& names) {
   return request;
 }
 
-std::vector<Action> actions_after_creation(const Vm& vm) {
-  std::vector<Action> actions;
-  for (const VmProperty& property : vm.properties) {
-    const std::string object =
-        std::string(name(find_vm_property(property.name)->kind)) + "/" + vm.name;
-    actions.push_back({"property set", {object, property.name, property.value}, {}});
-  }
-  if (vm.start && !actions.empty()) actions.push_back({"vm start", {vm.name}, {}});
-  return actions;
-}
-
-Action witness_action(const Topology& topology) {
-  return {"quorum set", {}, {{"--witness", topology.witness}}};
-}
-
 }  // namespace failsim::scenario

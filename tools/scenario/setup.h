@@ -20,9 +20,5 @@ std::map<std::string, std::string> creation_properties(const Topology& topology)
 const PropertySpec* find_vm_property(std::string_view name);
 // Returns the request that creates the VM. The request starts the VM only if it has no properties.
 pb::Request creation_request(const Vm& vm, const ClusterNames& names);
-// Returns the actions that follow the creation: they set the properties and then start the VM.
-std::vector<Action> actions_after_creation(const Vm& vm);
-// Returns the action that configures the witness of a topology that has one.
-Action witness_action(const Topology& topology);
 
 }  // namespace failsim::scenario

@@ -33,6 +33,31 @@ void judge_seen(const ProcessStory& story, scenario::Outcome& outcome) {
   }
 }
 
+// S11, S12: what the journals on the shared volume hold in the end, whoever was watched writing
+// them.
+void check_journals(const ClusterDirectory& directory, scenario::Outcome& outcome) {
+  const auto journals = VolumeFiles::read_journals(directory.volume().string());
+  if (!journals.ok()) {
+    outcome.add("S11", "The journals cannot be read: " + journals.error().message);
+    return;
+  }
+  for (const auto& [vm, records] : journals.value()) {
+    ++outcome.evaluations["S11"];
+    if (const auto wrong = check_journal(records)) {
+      outcome.add("S11", "The journal of " + vm + " is damaged: " + *wrong);
+    }
+  }
+}
+
+// S23: the logs show no process that ended by itself.
+void check_logs(const ClusterDirectory& directory, const ClusterDescription& description,
+                scenario::Outcome& outcome) {
+  outcome.evaluations["S23"] += description.nodes;
+  for (const history::Complaint& found : complaints_in_logs(directory, description)) {
+    outcome.add("S23", node_name(found.node) + ": " + found.text);
+  }
+}
+
 }  // namespace
 
 scenario::Outcome judge_process_run(const ClusterDirectory& directory, const ProcessStory& story,
@@ -51,28 +76,6 @@ scenario::Outcome judge_process_run(const ClusterDirectory& directory, const Pro
     check_logs(directory, *description, outcome);
   }
   return outcome;
-}
-
-void check_journals(const ClusterDirectory& directory, scenario::Outcome& outcome) {
-  const auto journals = VolumeFiles::read_journals(directory.volume().string());
-  if (!journals.ok()) {
-    outcome.add("S11", "The journals cannot be read: " + journals.error().message);
-    return;
-  }
-  for (const auto& [vm, records] : journals.value()) {
-    ++outcome.evaluations["S11"];
-    if (const auto wrong = check_journal(records)) {
-      outcome.add("S11", "The journal of " + vm + " is damaged: " + *wrong);
-    }
-  }
-}
-
-void check_logs(const ClusterDirectory& directory, const ClusterDescription& description,
-                scenario::Outcome& outcome) {
-  outcome.evaluations["S23"] += description.nodes;
-  for (const history::Complaint& found : complaints_in_logs(directory, description)) {
-    outcome.add("S23", node_name(found.node) + ": " + found.text);
-  }
 }
 
 }  // namespace failsim::cli

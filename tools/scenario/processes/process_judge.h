@@ -12,12 +12,4 @@ namespace failsim::cli {
 scenario::Outcome judge_process_run(const ClusterDirectory& directory, const ProcessStory& story,
                                     history::Sink* sink);
 
-// S11, S12: what the journals on the shared volume hold in the end, whoever was watched writing
-// them.
-void check_journals(const ClusterDirectory& directory, scenario::Outcome& outcome);
-
-// S23: the logs show no process that ended by itself. Nothing may run there.
-void check_logs(const ClusterDirectory& directory, const ClusterDescription& description,
-                scenario::Outcome& outcome);
-
 }  // namespace failsim::cli

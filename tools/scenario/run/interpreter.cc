@@ -272,7 +272,7 @@ bool Interpreter::perform(const Inject& inject, const Position& position) {
   const Result<Faults::Id> id = backend_.is_down()
                                     ? Error{Code::kConnectionRefused, "The cluster is down.", ""}
                                     : faults_.inject(inject, position);
-  if (options_.on_fault) options_.on_fault(inject, id.ok());
+  if (options_.faults != nullptr) (*options_.faults)[&inject].push_back(id.ok());
   ++transcript_.coverage[(id ? "fault " : "refused ") + std::string(inject.order.kind->name)];
   if (id || options_.skips_refused_faults) return true;
   return report(position, Complaint{"inject", "The fault was not injected at " + now_text() + ": " +
@@ -312,7 +312,7 @@ bool Interpreter::perform(const Pause& pause, const Position& /*position*/) {
 void Interpreter::report_unused_faults() {
   const auto unused = [this](const Inject* inject, const Position& position,
                              const std::optional<Complaint>& complaint) {
-    if (complaint && options_.on_unused_fault) options_.on_unused_fault(inject);
+    if (complaint && options_.faults != nullptr) (*options_.faults)[inject] = {false};
     if (!options_.skips_refused_faults) report(position, complaint);
   };
   for (const Faults::Armed& fault : faults_.armed())

@@ -14,6 +14,7 @@
 
 #include "tools/scenario/judge.h"
 #include "tools/scenario/lead_up.h"
+#include "tools/scenario/outcome.h"
 #include "tools/scenario/run/backend.h"
 #include "tools/scenario/run/recovery.h"
 #include "tools/scenario/run/view.h"
@@ -24,9 +25,7 @@ struct InterpreterOptions {
   // Continues after a fault that is refused or hits nothing, because a generated fault may find its
   // node dead.
   bool skips_refused_faults = false;
-  std::function<void(const Inject&, bool is_injected)> on_fault = {};
-  // It gets each fault that would make the run inconclusive because it never struck.
-  std::function<void(const Inject*)> on_unused_fault = {};
+  FaultCourse* faults = nullptr;  // It is filled in, unless it is null.
   // From the first step on, this is called whenever the cluster may have changed.
   std::function<void()> on_change = {};
 };

@@ -144,13 +144,16 @@ pb::Reply Preparation::reply_to(const std::function<void(const Backend::Done&)>&
 bool Preparation::perform(const Action& action, const Position& position) {
   const pb::Reply reply =
       reply_to([&](const Backend::Done& done) { backend_.perform(action, done); });
-  const auto complaint = judge_setup(action, static_cast<Code>(reply.code()), reply.message());
+  const auto complaint =
+      judge(Do{action, Do::Answer::kAccepted, ""}, static_cast<Code>(reply.code()), reply.message(),
+            "the setup of the cluster");
   return !complaint || fail(complaint->label, complaint->text, position);
 }
 
 bool Preparation::add_witness() {
-  return scenario_.topology.witness.empty() ||
-         (perform(witness_action(scenario_.topology), {}) && wait_for_votes());
+  const std::string& kind = scenario_.topology.witness;
+  return kind.empty() ||
+         (perform({"quorum set", {}, {{"--witness", kind}}}, {}) && wait_for_votes());
 }
 
 // Dynamic quorum and a new witness change the votes shortly after the nodes are Up.
@@ -202,9 +205,11 @@ bool Preparation::create(const Vm& vm) {
 
 bool Preparation::configure(const Vm& vm) {
   if (vm.properties.empty()) return true;
-  for (const Action& action : actions_after_creation(vm)) {
-    if (!perform(action, vm.position)) return false;
+  for (const auto& [property, value] : vm.properties) {
+    const std::string object = std::string(name(find_vm_property(property)->kind)) + "/" + vm.name;
+    if (!perform({"property set", {object, property, value}, {}}, vm.position)) return false;
   }
+  if (vm.start && !perform({"vm start", {vm.name}, {}}, vm.position)) return false;
   const auto runs = [&] {
     const pb::Vm* row = executing_vm(vm.name);
     return row != nullptr && vm_state_of(row->state()) == VmState::kRunning;

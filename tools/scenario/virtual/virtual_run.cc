@@ -125,14 +125,8 @@ class VirtualBackend final : public Backend {
 };
 
 InterpreterOptions interpreter_options(const VirtualRunOptions& given) {
-  InterpreterOptions options{given.skips_refused_faults};
+  InterpreterOptions options{given.skips_refused_faults, given.faults};
   if (given.spectator != nullptr) options.on_change = [&given] { given.spectator->stepped(); };
-  if (given.faults != nullptr) {
-    options.on_fault = [&given](const Inject& inject, bool is_injected) {
-      (*given.faults)[&inject].push_back(is_injected);
-    };
-    options.on_unused_fault = [&given](const Inject* inject) { (*given.faults)[inject] = {false}; };
-  }
   return options;
 }
 

@@ -30,10 +30,6 @@ class Spectator {
   virtual void ended(const Outcome& outcome) = 0;
 };
 
-// What became of the faults of a run, by their place in the scenario that was run: of each, time
-// after time, whether it was injected. One that never struck counts as refused once.
-using FaultCourse = std::map<const Inject*, std::vector<bool>>;
-
 struct VirtualRunOptions {
   std::ostream* trace_lines = nullptr;  // every line of the trace, if somebody reads
   history::Sink* sink = nullptr;        // gets every fact of the run
