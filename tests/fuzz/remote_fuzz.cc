@@ -9,7 +9,6 @@
 #include "tests/fuzz/target.h"
 #include "tools/backend/client/http.h"
 #include "tools/windows/gateway/shell/path_translation.h"
-#include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/shell/single_cmdlet.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/envelope.h"

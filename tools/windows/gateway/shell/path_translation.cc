@@ -10,8 +10,6 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "tools/windows/gateway/shell/sandbox_paths.h"
-
 namespace failsim::remote {
 namespace {
 

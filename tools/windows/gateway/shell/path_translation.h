@@ -11,6 +11,9 @@
 
 namespace failsim::remote {
 
+// The account's disk. Its folder C is the drive C:.
+inline constexpr const char* kSandboxDisk = "/disk";
+
 // Like opendir().
 DIR* open_folder(const char* path);
 

@@ -25,8 +25,8 @@
 #include "tools/backend/script_programs.h"
 #include "tools/base/errors.h"
 #include "tools/base/spawn.h"
+#include "tools/windows/gateway/shell/path_translation.h"
 #include "tools/windows/gateway/shell/powershell_mounts.h"
-#include "tools/windows/gateway/shell/sandbox_paths.h"
 #include "tools/windows/gateway/text.h"
 
 namespace failsim::remote {

@@ -1,10 +1,10 @@
-#include "tools/windows/gateway/wsman/command_shell.h"
-
+// The shell of WinRS, which runs command lines as jobs.
 #include <map>
 #include <mutex>
 
 #include "cluster/base/units.h"
 #include "tools/windows/gateway/text.h"
+#include "tools/windows/gateway/wsman/shell.h"
 #include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {

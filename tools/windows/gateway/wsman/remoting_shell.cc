@@ -1,5 +1,5 @@
-#include "tools/windows/gateway/wsman/remoting_shell.h"
-
+// The shell of PowerShell remoting. It has a sandboxed PowerShell of its own, and relays the
+// protocol's fragments between WS-Management and that process without changing them.
 #include <condition_variable>
 #include <deque>
 #include <map>
@@ -13,6 +13,7 @@
 #include "tools/windows/gateway/shell/host.h"
 #include "tools/windows/gateway/text.h"
 #include "tools/windows/gateway/wsman/psrp.h"
+#include "tools/windows/gateway/wsman/shell.h"
 #include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {

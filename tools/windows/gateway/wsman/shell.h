@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <memory>
 #include <optional>
 #include <string>
 
+#include "tools/windows/gateway/shell/hosts.h"
 #include "tools/windows/gateway/wsman/envelope.h"
 
 namespace failsim::remote {
@@ -23,6 +25,13 @@ class Shell {
   // Ends all commands. It does not wait.
   virtual void close() = 0;
 };
+
+// `create` is the request that opens the shell. These throw a Fault. The second one returns before
+// PowerShell has started.
+std::shared_ptr<Shell> open_command_shell(Hosts& hosts, const Request& create,
+                                          const Computer& computer);
+std::shared_ptr<Shell> open_remoting_shell(Hosts& hosts, const Request& create,
+                                           const Computer& computer);
 
 // Returns how long a Receive request waits for output.
 inline std::chrono::nanoseconds receive_time(const Request& request) {

@@ -4,8 +4,7 @@
 
 #include "tools/windows/gateway/coverage.h"
 #include "tools/windows/gateway/text.h"
-#include "tools/windows/gateway/wsman/command_shell.h"
-#include "tools/windows/gateway/wsman/remoting_shell.h"
+#include "tools/windows/gateway/wsman/shell.h"
 #include "tools/windows/gateway/wsman/stream_encoding.h"
 
 namespace failsim::remote {
