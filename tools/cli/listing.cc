@@ -89,17 +89,12 @@ std::string nothing_matches(const Arguments& arguments, const Listing& listing,
          first_names({states.begin(), states.end()}, kMostNamesInALine) + ".";
 }
 
-json::value field_or_null(const json::object& row, const std::string& key) {
-  const json::value* value = row.if_contains(key);
-  return value == nullptr ? json::value() : *value;
-}
-
 json::array with_only(const Columns& columns, const json::array& rows) {
   json::array selected;
   for (const json::value& row : rows) {
     json::object fields;
     for (const Column& column : columns) {
-      fields[column.key] = field_or_null(row.as_object(), column.key);
+      fields[column.key] = field_in(row.as_object(), optional_key(column.key));
     }
     selected.push_back(std::move(fields));
   }
@@ -113,7 +108,8 @@ json::value csv_value(const Listing& listing, const Column& column, const json::
   if (column.text && column.key == listing.state_key)
     return json::value(documented_state(listing, row));
   const bool uses_text = !items.empty() && items[0].is_object();
-  return column.text && uses_text ? json::value(column.text(row)) : field_or_null(row, column.key);
+  if (column.text && uses_text) return json::value(column.text(row));
+  return field_in(row, optional_key(column.key));
 }
 
 void print_csv(const Listing& listing, const Columns& columns, const json::array& rows) {
@@ -243,7 +239,7 @@ json::object with_numbers_in_words(const model::Class* type, json::object object
 
 Column property_column(const std::string& key) {
   return {key, "", [key](const json::object& property) {
-            const json::value value = field_or_null(property, key);
+            const json::value value = field_in(property, optional_key(key));
             const std::string unit = text_in(property, "unit");
             if (!value.is_int64() || unit == "switch") return readable(key, value);
             const std::string words =
