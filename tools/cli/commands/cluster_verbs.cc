@@ -7,6 +7,7 @@
 #include "cluster/base/units.h"
 #include "cluster/property/profile.h"
 #include "cluster/state/cluster_state.h"
+#include "tools/analysis/sweep/service/deployment.h"
 #include "tools/backend/birth.h"
 #include "tools/backend/client/nodes.h"
 #include "tools/backend/client/registry.h"
