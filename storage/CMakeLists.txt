@@ -3,7 +3,6 @@ add_library(storage STATIC
   breakpoint_file.cc
   event_codec.cc
   failpoint_board.cc
-  fault_file_system.cc
   log_damage.cc
   memory_store.cc
   observations.cc

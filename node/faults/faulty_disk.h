@@ -1,7 +1,7 @@
 // A disk that fails when it is told to: RocksDB writes through it to the machine's own file system.
 //
-// Unlike storage/fault_file_system.h, which plays a whole disk that can lose its power, everything
-// that is written here is written and synced for real.
+// Unlike tests/storage/fault_file_system.h, which plays a whole disk that can lose its power,
+// everything that is written here is written and synced for real.
 #pragma once
 
 #include <memory>

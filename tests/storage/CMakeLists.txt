@@ -5,6 +5,7 @@ failsim_test(storage_test
   SOURCES
     conversion_test.cc
     failpoint_board_test.cc
+    fault_file_system.cc
     history.cc
     observations_test.cc
     record_format_test.cc
@@ -18,7 +19,7 @@ failsim_test(storage_test
     volume_test.cc
     write_ahead_log_test.cc
     ${PROJECT_SOURCE_DIR}/tests/fuzz/recording_fuzz.cc
-  LIBS conversion storage
+  LIBS conversion storage RocksDB::rocksdb-shared
   LABELS unit)
 target_compile_definitions(storage_test PRIVATE FAILSIM_STORE_WRITER="$<TARGET_FILE:store_writer>")
 add_dependencies(storage_test store_writer)

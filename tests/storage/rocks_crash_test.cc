@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "storage/fault_file_system.h"
 #include "storage/rocks_store.h"
+#include "tests/storage/fault_file_system.h"
 #include "tests/storage/history.h"
 #include "tests/temporary_directory.h"
 

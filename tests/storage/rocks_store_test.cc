@@ -10,8 +10,8 @@
 
 #include <gtest/gtest.h>
 
-#include "storage/fault_file_system.h"
 #include "tests/file_content.h"
+#include "tests/storage/fault_file_system.h"
 #include "tests/storage/history.h"
 #include "tests/temporary_directory.h"
 
