@@ -82,8 +82,6 @@ void Api::with_job(const CallPtr& call, std::function<void(const pb::Task&)> ser
 }
 
 void Api::get_job_error(const CallPtr& call) {
-  Arguments none = Arguments::of_query(call->query);
-  if (!accepts(call, none)) return;
   with_job(call, [call](const pb::Task& task) {
     answer(call, {{"return_value", 0}, {"error", render::job_error(task)}});
   });

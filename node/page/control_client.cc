@@ -38,8 +38,7 @@ HttpResponse forwarded_response(HttpAnswer answer) {
                         "The supervisor did not finish the request: " + answer.detail + ".",
                         "See: failsim status"});
   }
-  return response_of({Code::kConnectionRefused,
-                      "The supervisor has stopped, or its release has no control endpoint.",
+  return response_of({Code::kConnectionRefused, "The supervisor has stopped.",
                       "Use the command line, or restart the cluster: failsim down && failsim up"});
 }
 

@@ -10,7 +10,7 @@ add_library(tools_base STATIC
   readable.cc
   spawn.cc
   table.cc)
-target_link_libraries(tools_base PUBLIC cluster Boost::json)
+target_link_libraries(tools_base PUBLIC cluster storage Boost::json)
 
 add_library(yaml_files STATIC
   file_text.cc
