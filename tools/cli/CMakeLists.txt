@@ -96,9 +96,3 @@ target_link_libraries(failsim_cli
 
 add_executable(failsim main.cc)
 target_link_libraries(failsim PRIVATE allocator failsim_cli)
-
-# The launcher looks for failsim-node beside itself.
-set_target_properties(failsim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
-if(TARGET failsim-node)
-  set_target_properties(failsim-node PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
-endif()
