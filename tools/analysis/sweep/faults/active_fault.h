@@ -111,19 +111,24 @@ void heal_cluster_fault(Client& client, std::uint64_t id);
 // also answers.
 void wait_until_booted(Client& client, const std::string& node);
 
-// The table of kinds names these functions.
-using MakeFault = std::unique_ptr<ActiveFault>(FaultContext& context, const Step& step);
+template <typename Fault>
+std::unique_ptr<ActiveFault> make_fault(FaultContext& context, const Step& step) {
+  return std::make_unique<Fault>(context, step);
+}
+
+// The table of kinds names these factories.
 // They are in request_faults.cc.
-MakeFault refuse_request, keep_refusing, fail_read, lose_answer, delay_answer, withhold_answer,
-    interrupt_program, note_second_copy;
+extern const MakeFault kRefuseRequest, kKeepRefusing, kFailRead, kLoseAnswer, kDelayAnswer,
+    kWithholdAnswer, kInterruptProgram, kNoteSecondCopy;
 // They are in work_faults.cc.
-MakeFault fail_migrations, cancel_first_migration, slow_migrations, stall_migrations, slow_repairs;
+extern const MakeFault kFailMigrations, kCancelFirstMigration, kSlowMigrations, kStallMigrations,
+    kSlowRepairs;
 // They are in node_faults.cc.
-MakeFault kill_before, kill_silently, kill_during, kill_after, kill_quorum, begin_with_dead_node,
-    begin_without_witness, delay_boot, delay_service, prevent_return;
+extern const MakeFault kKillBefore, kKillSilently, kKillDuring, kKillAfter, kKillQuorum,
+    kBeginWithDeadNode, kBeginWithoutWitness, kDelayBoot, kDelayService, kPreventReturn;
 // They are in monitor_faults.cc.
-MakeFault begin_with_failed_roles, begin_with_offline_volumes, begin_with_network_down;
+extern const MakeFault kBeginWithFailedRoles, kBeginWithOfflineVolumes, kBeginWithNetworkDown;
 // They are in capacity_faults.cc.
-MakeFault begin_with_paused_node, begin_with_little_memory;
+extern const MakeFault kBeginWithPausedNode, kBeginWithLittleMemory;
 
 }  // namespace failsim::cli::sweep

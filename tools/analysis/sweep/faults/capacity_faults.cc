@@ -59,12 +59,7 @@ class LittleMemory final : public ActiveFault {
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> begin_with_paused_node(FaultContext& context, const Step& step) {
-  return std::make_unique<PausedFromStart>(context, step);
-}
-
-std::unique_ptr<ActiveFault> begin_with_little_memory(FaultContext& context, const Step& step) {
-  return std::make_unique<LittleMemory>(context, step);
-}
+const MakeFault kBeginWithPausedNode = make_fault<PausedFromStart>;
+const MakeFault kBeginWithLittleMemory = make_fault<LittleMemory>;
 
 }  // namespace failsim::cli::sweep

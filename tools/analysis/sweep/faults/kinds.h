@@ -37,13 +37,15 @@ struct FaultLength {
   bool outlasts_deadlines() const { return with_windows_timing >= kLongWait; }
 };
 
+using MakeFault = std::unique_ptr<ActiveFault> (*)(FaultContext& context, const Step& step);
+
 struct SweepFault {
   std::string_view name;      // An example is "source-dies-before".
   std::string_view sentence;  // It may contain {request}, {node} and {vm}.
   PerformedFault::Effect effect;
   bool (*applies)(const Opportunity& at, const std::string& node);
   std::string Opportunity::*node;  // This selects the node that the fault strikes, or is null.
-  std::unique_ptr<ActiveFault> (*perform)(FaultContext& context, const Step& step);
+  const MakeFault* perform;
   FaultLength length = {};
 
   bool is_always_long() const { return length.usual >= kLongWait; }

@@ -91,16 +91,8 @@ class NetworkOutage final : public ObjectFault {
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> begin_with_failed_roles(FaultContext& context, const Step& step) {
-  return std::make_unique<FailedRoles>(context, step);
-}
-
-std::unique_ptr<ActiveFault> begin_with_offline_volumes(FaultContext& context, const Step& step) {
-  return std::make_unique<OfflineVolumes>(context, step);
-}
-
-std::unique_ptr<ActiveFault> begin_with_network_down(FaultContext& context, const Step& step) {
-  return std::make_unique<NetworkOutage>(context, step);
-}
+const MakeFault kBeginWithFailedRoles = make_fault<FailedRoles>;
+const MakeFault kBeginWithOfflineVolumes = make_fault<OfflineVolumes>;
+const MakeFault kBeginWithNetworkDown = make_fault<NetworkOutage>;
 
 }  // namespace failsim::cli::sweep

@@ -344,44 +344,15 @@ class NoReturn final : public ActiveFault {
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> kill_before(FaultContext& context, const Step& step) {
-  return std::make_unique<DeathBefore>(context, step);
-}
-
-std::unique_ptr<ActiveFault> kill_silently(FaultContext& context, const Step& step) {
-  return std::make_unique<SilentDeath>(context, step);
-}
-
-std::unique_ptr<ActiveFault> kill_during(FaultContext& context, const Step& step) {
-  return std::make_unique<DeathDuring>(context, step);
-}
-
-std::unique_ptr<ActiveFault> kill_after(FaultContext& context, const Step& step) {
-  return std::make_unique<DeathAfter>(context, step);
-}
-
-std::unique_ptr<ActiveFault> kill_quorum(FaultContext& context, const Step& step) {
-  return std::make_unique<QuorumLoss>(context, step);
-}
-
-std::unique_ptr<ActiveFault> begin_with_dead_node(FaultContext& context, const Step& step) {
-  return std::make_unique<DeadFromStart>(context, step);
-}
-
-std::unique_ptr<ActiveFault> begin_without_witness(FaultContext& context, const Step& step) {
-  return std::make_unique<LostWitness>(context, step);
-}
-
-std::unique_ptr<ActiveFault> delay_boot(FaultContext& context, const Step& step) {
-  return std::make_unique<LateBoot>(context, step);
-}
-
-std::unique_ptr<ActiveFault> delay_service(FaultContext& context, const Step& step) {
-  return std::make_unique<LateService>(context, step);
-}
-
-std::unique_ptr<ActiveFault> prevent_return(FaultContext& context, const Step& step) {
-  return std::make_unique<NoReturn>(context, step);
-}
+const MakeFault kKillBefore = make_fault<DeathBefore>;
+const MakeFault kKillSilently = make_fault<SilentDeath>;
+const MakeFault kKillDuring = make_fault<DeathDuring>;
+const MakeFault kKillAfter = make_fault<DeathAfter>;
+const MakeFault kKillQuorum = make_fault<QuorumLoss>;
+const MakeFault kBeginWithDeadNode = make_fault<DeadFromStart>;
+const MakeFault kBeginWithoutWitness = make_fault<LostWitness>;
+const MakeFault kDelayBoot = make_fault<LateBoot>;
+const MakeFault kDelayService = make_fault<LateService>;
+const MakeFault kPreventReturn = make_fault<NoReturn>;
 
 }  // namespace failsim::cli::sweep

@@ -185,36 +185,13 @@ class SecondCopy final : public ActiveFault {
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> refuse_request(FaultContext& context, const Step& step) {
-  return std::make_unique<RefusedRequest>(context, step);
-}
-
-std::unique_ptr<ActiveFault> keep_refusing(FaultContext& context, const Step& step) {
-  return std::make_unique<LastingRefusal>(context, step);
-}
-
-std::unique_ptr<ActiveFault> fail_read(FaultContext& context, const Step& step) {
-  return std::make_unique<FailedRead>(context, step);
-}
-
-std::unique_ptr<ActiveFault> lose_answer(FaultContext& context, const Step& step) {
-  return std::make_unique<LostAnswer>(context, step);
-}
-
-std::unique_ptr<ActiveFault> delay_answer(FaultContext& context, const Step& step) {
-  return std::make_unique<SlowAnswer>(context, step);
-}
-
-std::unique_ptr<ActiveFault> withhold_answer(FaultContext& context, const Step& step) {
-  return std::make_unique<StuckAnswer>(context, step);
-}
-
-std::unique_ptr<ActiveFault> interrupt_program(FaultContext& context, const Step& step) {
-  return std::make_unique<InterruptedProgram>(context, step);
-}
-
-std::unique_ptr<ActiveFault> note_second_copy(FaultContext& context, const Step& step) {
-  return std::make_unique<SecondCopy>(context, step);
-}
+const MakeFault kRefuseRequest = make_fault<RefusedRequest>;
+const MakeFault kKeepRefusing = make_fault<LastingRefusal>;
+const MakeFault kFailRead = make_fault<FailedRead>;
+const MakeFault kLoseAnswer = make_fault<LostAnswer>;
+const MakeFault kDelayAnswer = make_fault<SlowAnswer>;
+const MakeFault kWithholdAnswer = make_fault<StuckAnswer>;
+const MakeFault kInterruptProgram = make_fault<InterruptedProgram>;
+const MakeFault kNoteSecondCopy = make_fault<SecondCopy>;
 
 }  // namespace failsim::cli::sweep

@@ -76,7 +76,7 @@ RunFaults::RunFaults(const Client& client, RunClock& clock, const Options& optio
                                 options,
                                 run,
                                 std::move(interrupt)}) {
-  for (const Step& step : faults) faults_.push_back(step.fault->perform(*context_, step));
+  for (const Step& step : faults) faults_.push_back((*step.fault->perform)(*context_, step));
 }
 
 RunFaults::~RunFaults() {

@@ -217,24 +217,10 @@ class StuckMigrations final : public FailingMigrations {
 
 }  // namespace
 
-std::unique_ptr<ActiveFault> fail_migrations(FaultContext& context, const Step& step) {
-  return std::make_unique<FailingMigrations>(context, step);
-}
-
-std::unique_ptr<ActiveFault> cancel_first_migration(FaultContext& context, const Step& step) {
-  return std::make_unique<CanceledMigration>(context, step);
-}
-
-std::unique_ptr<ActiveFault> slow_migrations(FaultContext& context, const Step& step) {
-  return std::make_unique<SlowMigrations>(context, step);
-}
-
-std::unique_ptr<ActiveFault> stall_migrations(FaultContext& context, const Step& step) {
-  return std::make_unique<StuckMigrations>(context, step);
-}
-
-std::unique_ptr<ActiveFault> slow_repairs(FaultContext& context, const Step& step) {
-  return std::make_unique<SlowRepairs>(context, step);
-}
+const MakeFault kFailMigrations = make_fault<FailingMigrations>;
+const MakeFault kCancelFirstMigration = make_fault<CanceledMigration>;
+const MakeFault kSlowMigrations = make_fault<SlowMigrations>;
+const MakeFault kStallMigrations = make_fault<StuckMigrations>;
+const MakeFault kSlowRepairs = make_fault<SlowRepairs>;
 
 }  // namespace failsim::cli::sweep
