@@ -85,8 +85,5 @@ add_library(sweep STATIC
   sweep.cc)
 target_link_libraries(sweep PUBLIC guest watch report)
 
-add_subdirectory(report)
-target_link_libraries(sweep PRIVATE sweep_style)
-
 add_subdirectory(program/preload)
 add_dependencies(sweep failsim-clock)
