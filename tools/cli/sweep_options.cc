@@ -18,8 +18,6 @@
 namespace failsim::cli {
 namespace {
 
-constexpr std::chrono::seconds kUsualFaultDuration{3};
-
 // The options of `up` that describe the cluster of a sweep.
 std::vector<Argument> sweep_cluster_arguments() {
   constexpr std::string_view kShared[] = {"--import",  "-n,--nodes",  "--sites",   "--networks",
@@ -245,9 +243,7 @@ sweep::Options program_options(Context& context, const Arguments& arguments,
   options.allowed = arguments.all("--allow");
   if (arguments.given("--timeout"))
     options.timeout = sweep_time(arguments, "--timeout", kMaximumDuration);
-  options.is_fault_duration_given = arguments.given("--for");
-  options.fault_duration =
-      arguments.given("--for") ? sweep_time(arguments, "--for", kHour) : kUsualFaultDuration;
+  if (arguments.given("--for")) options.fault_duration = sweep_time(arguments, "--for", kHour);
   options.time_limit = context.options().time_limit;
   if (!context.options().directory.empty()) options.directory = context.directory();
   options.runs = arguments.text("--report");

@@ -67,10 +67,9 @@ struct Options {
   std::vector<std::string> checks;   // shell commands
   std::vector<std::string> allowed;  // names of findings
 
-  std::optional<Milliseconds> timeout;  // The program has to end within this time.
-  Milliseconds fault_duration{0};
-  bool is_fault_duration_given = false;  // If it is not, a kind of fault may choose its own.
-  Milliseconds time_limit{0};            // This limits requests and the wait for a stable cluster.
+  std::optional<Milliseconds> timeout;         // The program has to end within this time.
+  std::optional<Milliseconds> fault_duration;  // Without it, each kind of fault has its own.
+  Milliseconds time_limit{0};  // This limits requests and the wait for a stable cluster.
 
   std::vector<std::string> kinds;  // It is empty for the default kinds.
   std::vector<std::string> only;   // names of cases

@@ -11,8 +11,8 @@ namespace failsim::cli::sweep {
 
 std::chrono::milliseconds ActiveFault::length() const {
   const FaultLength& own = step_.fault->length;
-  if (own.usual.count() != 0 && context_.options.is_fault_duration_given)
-    return context_.options.fault_duration;
+  if (own.usual.count() != 0 && context_.options.fault_duration)
+    return *context_.options.fault_duration;
   const ClusterState& cluster = context_.run.start.cluster;
   const bool has_windows_timing = cluster.cluster_dword("RebootTime") != 0 ||
                                   cluster.cluster_dword("ResiliencyDefaultPeriod") != 0;

@@ -280,8 +280,7 @@ bool is_selected(const SweepFault& fault, const Options& options) {
   if (std::ranges::count(options.kinds, fault.name) != 0) return true;
   if (fault.name == kInterruptKind) return options.interrupts;
   if (fault.name == kTwiceKind) return options.runs_twice;
-  const std::chrono::milliseconds length =
-      options.is_fault_duration_given ? options.fault_duration : fault.length.usual;
+  const std::chrono::milliseconds length = options.fault_duration.value_or(fault.length.usual);
   const bool has_time = length >= kLongWait && (!options.timeout || *options.timeout >= 2 * length);
   return options.kinds.empty() && (has_time || !fault.is_always_long());
 }

@@ -264,8 +264,7 @@ bool ServiceFault::await_crash() {
 
 bool ServiceFault::last_a_while() {
   const std::uint64_t id = inject();
-  stage_.deployment.sleep(stage_.options.is_fault_duration_given ? stage_.options.fault_duration
-                                                                 : step_.fault->length.usual);
+  stage_.deployment.sleep(stage_.options.fault_duration.value_or(step_.fault->length.usual));
   heal(id);
   return true;
 }
