@@ -203,12 +203,8 @@ void RunClock::sleep(Nanoseconds duration, int stop) {
   }
 }
 
-RunClock::AlarmId RunClock::at(Nanoseconds time, std::function<void()> callback) {
-  return alarms_->add(time, false, std::move(callback));
-}
-
 RunClock::AlarmId RunClock::after(Nanoseconds delay, std::function<void()> callback) {
-  return at(now() + std::min(delay, kFarthestAlarm), std::move(callback));
+  return alarms_->add(now() + std::min(delay, kFarthestAlarm), false, std::move(callback));
 }
 
 RunClock::AlarmId RunClock::at_next_change(std::function<void()> callback) {

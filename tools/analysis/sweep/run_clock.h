@@ -60,9 +60,8 @@ class RunClock {
   // early if the descriptor `stop` becomes readable. Other code sleeps with Client::clock().
   void sleep(Nanoseconds duration, int stop = -1);
 
-  // Calls back once, when now() reaches `time`. An alarm does not make time pass. All callbacks run
+  // Calls back once, when `delay` has passed. An alarm does not make time pass. All callbacks run
   // on one thread, and may set and cancel alarms.
-  AlarmId at(Nanoseconds time, std::function<void()> callback);
   AlarmId after(Nanoseconds delay, std::function<void()> callback);
   // Calls back once, when the cluster may have changed: an entry was applied, a node has ended or
   // started, or a fault has changed. With real processes, that is after 10 ms.

@@ -16,5 +16,7 @@ struct Shortfall {
 // The run must have an end state. With `is_repeated`, the program has run twice in it.
 Shortfall shortfall_of(const Baseline& baseline, const RunHistory& history, const Ledger& ledger,
                        bool is_repeated);
+// Adds undone work if a monitor had to show the fault of its run (monitor_checks.cc).
+void check_monitor(const Baseline& baseline, const RunHistory& history, Shortfall& found);
 
 }  // namespace failsim::cli::sweep::checks

@@ -8,7 +8,6 @@
 #include "node/incident/phrases.h"
 #include "tools/analysis/sweep/judge/disruptions.h"
 #include "tools/analysis/sweep/judge/end_checks.h"
-#include "tools/analysis/sweep/judge/monitor_checks.h"
 #include "tools/analysis/sweep/judge/user_checks.h"
 #include "tools/analysis/sweep/program/program.h"
 

@@ -1,5 +1,5 @@
-#include "tools/analysis/sweep/judge/monitor_checks.h"
-
+// Checks that a program that only reads has shown the fault of its run.
+#include "tools/analysis/sweep/judge/end_checks.h"
 #include "tools/analysis/sweep/program/program.h"
 
 namespace failsim::cli::sweep::checks {

@@ -24,10 +24,6 @@ std::string status_line(const fs::path& file) {
   return line;
 }
 
-std::string link_to_pipe(ino_t pipe) {
-  return "pipe:[" + std::to_string(pipe) + "]";
-}
-
 struct TreeMembers {
   std::vector<pid_t> processes;
   std::vector<fs::path> threads;
@@ -53,7 +49,8 @@ BlockedCall system_call_of(const fs::path& thread) {
 
 bool is_pipe_of(const fs::path& thread, int file, ino_t pipe) {
   std::error_code ended;
-  return fs::read_symlink(thread / "fd" / std::to_string(file), ended) == link_to_pipe(pipe);
+  return fs::read_symlink(thread / "fd" / std::to_string(file), ended) ==
+         "pipe:[" + std::to_string(pipe) + "]";
 }
 
 }  // namespace

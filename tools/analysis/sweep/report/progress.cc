@@ -27,9 +27,7 @@ std::string progress_time_text(std::chrono::milliseconds time) {
 
 SweepProgress::SweepProgress(bool is_enabled, std::optional<std::chrono::milliseconds> budget,
                              std::size_t jobs, Clock::time_point now)
-    : output_(is_enabled), jobs_(jobs), last_line_(now) {
-  budget_ = budget;
-}
+    : output_(is_enabled), jobs_(jobs), budget_(budget), last_line_(now) {}
 
 void SweepProgress::keep_showing() {
   if (!output_.enabled()) return;

@@ -47,17 +47,11 @@ int exit_code_of(const json::object& result);
 
 // These throw if the field is missing or has another type.
 std::vector<std::string> texts_at(const json::object& object, std::string_view key);
-inline std::string text_at(const json::value& object, std::string_view key) {
+std::string text_at(const auto& object, std::string_view key) {
   return std::string(object.at(key).as_string());
 }
-inline std::uint64_t number_at(const json::value& object, std::string_view key) {
-  return object.at(key).to_number<std::uint64_t>();
-}
-inline std::string text_at(const json::object& object, std::string_view key) {
-  return std::string(object.at(key).as_string());
-}
-inline std::uint64_t number_at(const json::object& object, std::string_view key) {
-  return object.at(key).to_number<std::uint64_t>();
+std::uint64_t number_at(const auto& object, std::string_view key) {
+  return object.at(key).template to_number<std::uint64_t>();
 }
 
 }  // namespace failsim::cli::sweep
