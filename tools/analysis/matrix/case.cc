@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <map>
-#include <memory>
+#include <set>
 #include <utility>
 
 #include "cluster/base/units.h"
@@ -30,10 +29,9 @@ constexpr Duration kSuspended = 3 * kSecond;
 constexpr Duration kWritesLast = 4 * kSecond;
 constexpr Duration kLook = 100 * kMillisecond;
 
-sim::WorldConfig world_of(history::Sink* sink) {
+sim::WorldConfig matrix_world() {
   sim::WorldConfig config;
   config.seed = 11;
-  config.sink = sink;
   config.host.quantum = 100 * kMillisecond;
   config.host.prepare_bytes_per_second = 16 * kMebibyte;  // Setup lasts a quarter of a second
   return config;
@@ -75,9 +73,9 @@ RequestedState requested(Ask what) {
 // A world with one VM that is about to be migrated.
 class Stage {
  public:
-  Stage(Course course, Placement placement, history::Sink* sink)
+  Stage(Course course, Placement placement)
       : course_(course),
-        world_(world_of(sink)),
+        world_(matrix_world()),
         injector_(world_, 5),
         writer_(world_, 7, ObjectKind::kCluster, "") {
     set_up(placement);
@@ -182,11 +180,12 @@ void Stage::set_up(Placement placement) {
 // Calls `passed` whenever a node passes the point: after the failpoints of faults, and in the order
 // of `number`, which must be unique.
 void watch_point(sim::World& world, std::uint64_t number, fault::PointId point,
-                 sim::Failpoints::Perform passed) {
+                 const std::function<void()>& passed) {
   constexpr sim::Failpoints::Id kAfterAllFaults = std::uint64_t{1} << 32;
   fault::Order always;
   always.terms.emplace_back();
-  world.failpoints().arm(kAfterAllFaults + number, point, always, std::move(passed));
+  world.failpoints().arm(kAfterAllFaults + number, point, always,
+                         [passed](auto&&...) { passed(); });
 }
 
 // Takes the course that the case wants, by faults of its own.
@@ -197,20 +196,16 @@ void take_course(Stage& stage, Course course) {
   };
   if (course == Course::kIsCanceled) inject("failpoint round.1.end terms=1*cancel for=60s");
   if (course != Course::kFails) return;
-  watch_point(
-      stage.world(), 0, *fault::find_point("blackout.begin"),
-      [inject](const fault::Term&, fault::PointId, NodeId, const std::string&, sim::Passing&) {
-        inject("link-reset SOURCE->TARGET class=data");
-      });
+  watch_point(stage.world(), 0, *fault::find_point("blackout.begin"),
+              [inject] { inject("link-reset SOURCE->TARGET class=data"); });
 }
 
 // Runs a case from the moment on.
 class Run {
  public:
-  Run(const Case& one, history::Sink* sink) : case_(one), stage_(one.course, one.placement, sink) {}
+  explicit Run(const Case& one) : case_(one), stage_(one.course, one.placement) {}
 
   CaseResult run() {
-    result_.sides = stage_.sides();
     if (!stage_.is_ready()) return result_;
     take_course(stage_, case_.course);
     if (!case_.disturbance->term.empty()) {
@@ -232,14 +227,11 @@ class Run {
 
  private:
   void arm() {
-    passings_ = 0;
-    watch_point(
-        stage_.world(), 1, case_.moment.point,
-        [this](const fault::Term&, fault::PointId, NodeId, const std::string&, sim::Passing&) {
-          if (++passings_ != case_.moment.nth) return;
-          if (case_.moment.later == 0) return strike();
-          stage_.world().queue().after(case_.moment.later, [this] { strike(); });
-        });
+    watch_point(stage_.world(), 1, case_.moment.point, [this] {
+      if (std::exchange(has_passed_, true)) return;
+      if (case_.moment.later == 0) return strike();
+      stage_.world().queue().after(case_.moment.later, [this] { strike(); });
+    });
   }
 
   void arm_term() {
@@ -322,16 +314,14 @@ class Run {
     result_.violations = stage_.world().checker().violations();
     result_.trace_hash = stage_.world().trace().hash();
     if (!is_at_rest_) return;
-    const ClusterState& state = stage_.state();
-    result_.end = end_of(state, stage_.before());
-    result_.owner = state.vm(kVm)->owner();
+    result_.end = end_of(stage_.state(), stage_.before());
     if (const pb::Task* job = stage_.job()) result_.detail += job->error_message();
   }
 
   const Case case_;
   Stage stage_;
   CaseResult result_;
-  std::uint32_t passings_ = 0;
+  bool has_passed_ = false;
   bool is_at_rest_ = false;
 };
 
@@ -358,22 +348,20 @@ std::string name(const Case& one) {
          one.disturbance->name + " at " + name(one.moment);
 }
 
-CaseResult run_case(const Case& one, history::Sink* sink) {
-  return Run(one, sink).run();
+CaseResult run_case(const Case& one) {
+  return Run(one).run();
 }
 
 std::vector<Passed> passed_by(Course course, Placement placement) {
-  Stage stage(course, placement, nullptr);
+  Stage stage(course, placement);
   if (!stage.is_ready()) return {};
   take_course(stage, course);
   std::vector<Passed> passed;
-  std::map<fault::PointId, std::uint32_t> times;
+  std::set<fault::PointId> seen;
   for (fault::PointId point = 0; point < fault::point_names().size(); ++point) {
-    watch_point(
-        stage.world(), 1 + std::uint64_t{point}, point,
-        [&](const fault::Term&, fault::PointId at, NodeId, const std::string&, sim::Passing&) {
-          passed.push_back({Moment{at, ++times[at], 0}, stage.world().now()});
-        });
+    watch_point(stage.world(), 1 + std::uint64_t{point}, point, [&, point] {
+      if (seen.insert(point).second) passed.push_back({point, stage.world().now()});
+    });
   }
   stage.writer().begin();
   stage.migrate();

@@ -10,7 +10,6 @@
 #include "tools/analysis/matrix/disturbance.h"
 #include "tools/analysis/matrix/moment.h"
 #include "tools/analysis/matrix/outcome.h"
-#include "tools/check/fact.h"
 #include "tools/check/invariants/invariants.h"
 
 namespace failsim::matrix {
@@ -45,17 +44,14 @@ struct CaseResult {
   std::optional<std::uint32_t> answer;  // of a request: its code, if it was answered
   bool waited = false;  // nothing was decided about the job as long as the fault lasted
   End end = End::kStuck;
-  NodeId owner = kNoNode;
-  Sides sides;
   std::vector<invariants::Violation> violations;
   std::uint64_t trace_hash = 0;
   std::string detail;  // of the job: what it said in the end
 };
 
-// `sink`, if any, gets every fact.
-CaseResult run_case(const Case& one, history::Sink* sink = nullptr);
+CaseResult run_case(const Case& one);
 
-// The same without a disturbance: what it passes, and when.
+// Returns the points that an undisturbed migration passes, each with the time of its first passing.
 std::vector<Passed> passed_by(Course course, Placement placement);
 
 }  // namespace failsim::matrix

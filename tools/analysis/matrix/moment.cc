@@ -27,7 +27,7 @@ std::string transition_of(const std::string& point) {
 
 std::optional<Time> time_of(const std::vector<Passed>& passed, const std::string& point) {
   for (const Passed& one : passed) {
-    if (point_name(one.moment) == point) return one.at;
+    if (fault::point_names()[one.point] == point) return one.at;
   }
   return std::nullopt;
 }
@@ -40,7 +40,7 @@ void add_between(const std::vector<Passed>& passed, const std::string& from, con
   if (!begin || !end || *end <= *begin) return;
   for (int part = 1; part < parts; ++part) {
     const Duration later = (*end - *begin) * part / parts / kMicrosecond * kMicrosecond;
-    moments.push_back({*fault::find_point(from), 1, later});
+    moments.push_back({*fault::find_point(from), later});
   }
 }
 
@@ -51,10 +51,7 @@ std::string_view name(Phase phase) {
 }
 
 std::string name(const Moment& moment) {
-  std::string text = point_name(moment);
-  if (moment.nth > 1) text += "#" + std::to_string(moment.nth);
-  if (moment.later > 0) text += "+" + exact_duration(moment.later);
-  return text;
+  return point_name(moment) + (moment.later > 0 ? "+" + exact_duration(moment.later) : "");
 }
 
 Phase phase_of(const Moment& moment, bool post_copy) {
@@ -79,9 +76,8 @@ Phase phase_of(const Moment& moment, bool post_copy) {
 
 std::vector<Moment> moments_of(const std::vector<Passed>& passed) {
   std::vector<Moment> moments;
-  for (const Passed& one : passed) {
-    if (one.moment.nth == 1) moments.push_back(one.moment);
-  }
+  moments.reserve(passed.size());
+  for (const Passed& one : passed) moments.push_back({one.point});
   add_between(passed, "target.setup.after-persist", "prepared", 2, moments);
   for (std::uint32_t round = 1; round <= fault::kNamedRounds; ++round) {
     const std::string of = "round." + std::to_string(round);

@@ -2,7 +2,6 @@
 // and times between two of them.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,19 +33,17 @@ std::string_view name(Phase phase);
 
 struct Moment {
   fault::PointId point = 0;
-  std::uint32_t nth = 1;  // how often it is passed until then
-  Duration later = 0;     // after it
-  bool operator==(const Moment&) const = default;
+  Duration later = 0;  // This counts from the first passing of the point.
 };
 
-// "source.move.on-receive", "round.2.begin+40ms", "leader.move.on-receive#2".
+// "source.move.on-receive", "round.2.begin+40ms".
 std::string name(const Moment& moment);
 // `post_copy`: whether the pages follow the guest.
 Phase phase_of(const Moment& moment, bool post_copy);
 
 // A point that was passed in an undisturbed run, and when.
 struct Passed {
-  Moment moment;
+  fault::PointId point = 0;
   Time at = 0;
 };
 

@@ -108,7 +108,6 @@ std::string outcome_of(const Judged& one) {
 
 struct Line {
   std::string name;
-  std::set<std::string> disturbances;
   std::array<std::set<std::string>, kPhases> outcomes;
   std::size_t cases = 0;
 };
@@ -120,9 +119,8 @@ std::vector<Line> lines_of(Placement placement, const std::vector<Judged>& all) 
     if (one.what.placement != placement) continue;
     const std::string name = line_of(one.what);
     const auto [at, is_new] = known.emplace(name, lines.size());
-    if (is_new) lines.push_back({name, {}, {}, 0});
+    if (is_new) lines.push_back({name, {}, 0});
     Line& line = lines[at->second];
-    line.disturbances.insert(one.what.disturbance->name);
     line.outcomes[static_cast<std::size_t>(phase_of(one.what))].insert(outcome_of(one));
     ++line.cases;
   }

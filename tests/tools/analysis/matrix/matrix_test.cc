@@ -77,7 +77,7 @@ TEST(MatrixCases, PassEveryPointThatIsNotOfALateRound) {
   std::vector<bool> passed(fault::point_names().size(), false);
   for (std::size_t course = 0; course < kCourses; ++course) {
     for (const Passed& one : passed_by(static_cast<Course>(course), Placement::kApart)) {
-      passed[one.moment.point] = true;
+      passed[one.point] = true;
     }
   }
   for (fault::PointId point = 0; point < passed.size(); ++point) {
@@ -90,7 +90,7 @@ TEST(MatrixCases, PassEveryPointThatIsNotOfALateRound) {
 
 // The rules can say no.
 TEST(MatrixRules, KnowWhatIsWrong) {
-  const Moment held{*fault::find_point("blackout.held"), 1, 0};
+  const Moment held{*fault::find_point("blackout.held")};
   const Case target_dies{Course::kCompletes, Placement::kApart, held,
                          find_disturbance("kill target")};
   EXPECT_EQ(allowed_ends(target_dies), Ends(End::kFailed));
@@ -100,7 +100,7 @@ TEST(MatrixRules, KnowWhatIsWrong) {
   EXPECT_FALSE(is_allowed_answer(cancel, 0, End::kCompleted)) << "told canceled, and was not";
   EXPECT_FALSE(is_allowed_answer(cancel, std::nullopt, End::kCompleted));
   EXPECT_FALSE(is_allowed_answer(cancel, 997, End::kCompleted)) << "a leader lives";
-  const Moment sending{*fault::find_point("round.2.begin"), 1, 0};
+  const Moment sending{*fault::find_point("round.2.begin")};
   const Case unled{Course::kCompletes, Placement::kApart, sending,
                    find_disturbance("cancel, nobody to order it")};
   EXPECT_EQ(allowed_ends(unled), Ends(End::kCanceled)) << "the source is held";
