@@ -88,7 +88,9 @@ class Stage {
   const Before& before() const { return before_; }
   bool is_ready() const { return is_ready_; }
   const ClusterState& state() const { return world_.furthest()->state(); }
-  const pb::Task* job() const { return state().last_migration(kVm); }
+  const pb::Task* job() const {
+    return world_.furthest() == nullptr ? nullptr : state().last_migration(kVm);
+  }
 
   void migrate() {
     pb::Request request = new_request();
@@ -99,6 +101,14 @@ class Stage {
     world_.ask(sides_.leader, request, [](const pb::Reply&) {});
   }
 
+  // Injects a fault in which the names of the sides stand for their nodes.
+  std::optional<Error> inject(const std::string& line) {
+    const auto order = fault::parse_order(order_for(line, sides_));
+    if (!order.ok()) return order.error();
+    const auto id = injector_.inject(order.value());
+    return id.ok() ? std::nullopt : std::optional(id.error());
+  }
+
   // Of `first`, or of whoever answers; outside of the step that passes a point.
   void ask(Ask what, NodeId first,
            std::function<void(const pb::Request&, const pb::Reply&)> answered) {
@@ -107,8 +117,7 @@ class Stage {
       if (what == Ask::kCancel) {
         request.mutable_cancel_migration()->set_vm(kVm);
       } else {
-        const pb::Task* task = world_.furthest() == nullptr ? nullptr : job();
-        request.mutable_request_state_change()->set_job(task == nullptr ? 1 : task->id());
+        request.mutable_request_state_change()->set_job(job() == nullptr ? 1 : job()->id());
         request.mutable_request_state_change()->set_requested_state(
             static_cast<std::uint32_t>(requested(what)));
       }
@@ -190,14 +199,10 @@ void watch_point(sim::World& world, std::uint64_t number, fault::PointId point,
 
 // Takes the course that the case wants, by faults of its own.
 void take_course(Stage& stage, Course course) {
-  const auto inject = [&stage](const std::string& line) {
-    const auto order = fault::parse_order(order_for(line, stage.sides()));
-    if (order.ok()) stage.injector().inject(order.value());
-  };
-  if (course == Course::kIsCanceled) inject("failpoint round.1.end terms=1*cancel for=60s");
+  if (course == Course::kIsCanceled) stage.inject("failpoint round.1.end terms=1*cancel for=60s");
   if (course != Course::kFails) return;
   watch_point(stage.world(), 0, *fault::find_point("blackout.begin"),
-              [inject] { inject("link-reset SOURCE->TARGET class=data"); });
+              [&stage] { stage.inject("link-reset SOURCE->TARGET class=data"); });
 }
 
 // Runs a case from the moment on.
@@ -268,14 +273,9 @@ class Run {
   }
 
   bool inject(const std::string& line) {
-    const auto order = fault::parse_order(order_for(line, stage_.sides()));
-    if (!order.ok()) {
-      result_.detail += order.error().message;
-      return false;
-    }
-    const auto id = stage_.injector().inject(order.value());
-    if (!id.ok()) result_.detail += id.error().message;
-    return id.ok();
+    const std::optional<Error> error = stage_.inject(line);
+    if (error) result_.detail += error->message;
+    return !error;
   }
 
   // What is over by itself ends by itself.
@@ -286,16 +286,9 @@ class Run {
     const Time end = world.now() + longest;
     world.queue().after(kWritesLast, [this] { stage_.writer().stop(); });
     while (world.now() < end && (is_term || !stage_.injector().list().empty())) {
-      result_.waited = is_in_flight();
+      result_.waited = stage_.job() != nullptr && !stage_.job()->complete();
       world.run_for(kLook);
     }
-  }
-
-  bool is_in_flight() {
-    const Member* furthest = stage_.world().furthest();
-    if (furthest == nullptr) return false;
-    const pb::Task* job = furthest->state().last_migration(kVm);
-    return job != nullptr && !job->complete();
   }
 
   void recover() {

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace failsim::matrix {
 namespace {
 
@@ -30,8 +32,16 @@ const std::array<Side, 3> kSides = {{{"source", "SOURCE", Loss::kSource, Loss::k
 
 class Table {
  public:
-  std::vector<Disturbance> take() { return std::move(rows_); }
+  Table() {
+    add_requests();
+    add_processes();
+    add_links();
+    add_resources();
+    add_terms();
+  }
+  const std::vector<Disturbance>& rows() const { return rows_; }
 
+ private:
   void add_requests() {
     for (const auto& [what, ask] :
          {std::pair("cancel", Ask::kCancel), std::pair("job terminate", Ask::kTerminate),
@@ -95,9 +105,7 @@ class Table {
     add_term("disk full here", Loss::kPasserDisk, "1*return(ENOSPC)");
     add_term("no memory here", Loss::kMemory, "1*return(NO_MEMORY)");
   }
-  void add_nothing() { rows_.push_back({"nothing"}); }
 
- private:
   void add(std::string name, Loss loss, std::string order) {
     rows_.push_back({std::move(name), loss, Ask::kNothing, {std::move(order)}});
   }
@@ -116,25 +124,8 @@ class Table {
     add("cut leader and " + side, loss, "link-cut LEADER<->" + node + kCut);
   }
 
-  std::vector<Disturbance> rows_;
+  std::vector<Disturbance> rows_ = {{.name = "nothing"}};
 };
-
-std::vector<Disturbance> make() {
-  Table table;
-  table.add_nothing();
-  table.add_requests();
-  table.add_processes();
-  table.add_links();
-  table.add_resources();
-  table.add_terms();
-  return table.take();
-}
-
-void replace(std::string& text, const std::string& word, const std::string& by) {
-  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at)) {
-    text.replace(at, word.size(), by);
-  }
-}
 
 }  // namespace
 
@@ -167,22 +158,21 @@ std::string_view name(Loss loss) {
 }
 
 const std::vector<Disturbance>& disturbances() {
-  static const std::vector<Disturbance> all = make();
-  return all;
+  static const Table table;
+  return table.rows();
 }
 
 const Disturbance* find_disturbance(std::string_view name) {
-  const auto found = std::find_if(disturbances().begin(), disturbances().end(),
-                                  [&](const Disturbance& one) { return one.name == name; });
+  const auto found = std::ranges::find(disturbances(), name, &Disturbance::name);
   return found == disturbances().end() ? nullptr : &*found;
 }
 
 std::string order_for(const std::string& order, const Sides& sides) {
   std::string text = order;
-  replace(text, "SOURCE", node_name(sides.source));
-  replace(text, "TARGET", node_name(sides.target));
-  replace(text, "LEADER", node_name(sides.leader));
-  replace(text, "THIRD", node_name(sides.third));
+  boost::replace_all(text, "SOURCE", node_name(sides.source));
+  boost::replace_all(text, "TARGET", node_name(sides.target));
+  boost::replace_all(text, "LEADER", node_name(sides.leader));
+  boost::replace_all(text, "THIRD", node_name(sides.third));
   return text;
 }
 

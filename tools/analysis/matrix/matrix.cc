@@ -9,16 +9,10 @@
 namespace failsim::matrix {
 namespace {
 
-bool names_leader(const Disturbance& disturbance) {
-  const auto names = [](const std::string& text) {
-    return text.find("leader") != std::string::npos || text.find("LEADER") != std::string::npos;
-  };
-  return names(disturbance.name);
-}
-
 // Where the leader is one of the sides, what happens to it is what happens to that side.
 bool fits(const Disturbance& disturbance, const Moment& moment, Placement placement) {
-  if (placement != Placement::kApart && names_leader(disturbance)) return false;
+  const bool names_leader = disturbance.name.find("leader") != std::string::npos;
+  if (placement != Placement::kApart && names_leader) return false;
   if (disturbance.term.empty()) return true;
   if (moment.later > 0) return false;
   const auto terms = fault::parse_terms(disturbance.term);
