@@ -13,6 +13,7 @@
 #include "tools/analysis/sweep/faults/cases.h"
 #include "tools/analysis/sweep/faults/recorder.h"
 #include "tools/analysis/sweep/run_clock.h"
+#include "tools/backend/client/client.h"
 
 namespace failsim::cli::sweep {
 
