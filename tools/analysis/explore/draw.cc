@@ -97,9 +97,13 @@ bool makes_a_disk_forget(const scenario::Effect& effect) {
          (inject->order.kind->name == "disk-lie" || inject->order.kind->name == "disk-restore");
 }
 
+template <typename Part>
+void add_all(std::vector<Part>& parts, std::vector<Part> more) {
+  std::ranges::move(more, std::back_inserter(parts));
+}
+
 std::vector<scenario::Step> in_order(std::vector<Timed> timed) {
-  std::stable_sort(timed.begin(), timed.end(),
-                   [](const Timed& left, const Timed& right) { return left.at < right.at; });
+  std::ranges::stable_sort(timed, {}, &Timed::at);
   std::vector<scenario::Step> steps;
   for (Timed& one : timed) {
     scenario::Step step;
@@ -183,36 +187,27 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   drawn.reactions = draw_reactions(plan, of_reactions);
 
   std::vector<Timed> timed = draw_requests(plan, of_requests);
-  for (Timed& fault : draw_faults(plan, of_faults)) timed.push_back(std::move(fault));
+  add_all(timed, draw_faults(plan, of_faults));
   Sequences sequences = draw_sequences(plan, of_sequences);
-  std::move(sequences.steps.begin(), sequences.steps.end(), std::back_inserter(timed));
-  std::move(sequences.reactions.begin(), sequences.reactions.end(),
-            std::back_inserter(drawn.reactions));
+  add_all(timed, std::move(sequences.steps));
+  add_all(drawn.reactions, std::move(sequences.reactions));
   if (changes_members(seed)) {
     Dice of_members = dice.split();
     std::erase_if(timed, [](const Timed& one) { return makes_a_disk_forget(one.effect); });
     std::erase_if(drawn.reactions, [](const auto& one) { return makes_a_disk_forget(one.effect); });
-    for (Timed& step : draw_members(plan, of_members)) timed.push_back(std::move(step));
-    for (Timed& step : draw_layout(plan, drawn.topology, of_members)) {
-      timed.push_back(std::move(step));
-    }
+    add_all(timed, draw_members(plan, of_members));
+    add_all(timed, draw_layout(plan, drawn.topology, of_members));
   } else {
     drawn.left_broken = draw_left_broken(plan, of_end);
   }
-  for (Timed& setting : draw_policies(plan, drawn.left_broken, of_policies)) {
-    timed.push_back(std::move(setting));
-  }
+  add_all(timed, draw_policies(plan, drawn.left_broken, of_policies));
   Dice of_life = dice.split();
-  for (Timed& step : draw_vm_operations(plan, of_life)) timed.push_back(std::move(step));
+  add_all(timed, draw_vm_operations(plan, of_life));
   Dice of_planning = dice.split();
-  for (Timed& step : draw_planning(plan, drawn.left_broken, of_planning)) {
-    timed.push_back(std::move(step));
-  }
+  add_all(timed, draw_planning(plan, drawn.left_broken, of_planning));
   Dice of_objects = dice.split();
-  for (Timed& step : draw_objects(plan, of_objects)) timed.push_back(std::move(step));
-  if (changes_members(seed)) {
-    for (Timed& step : draw_replacements(plan, of_objects)) timed.push_back(std::move(step));
-  }
+  add_all(timed, draw_objects(plan, of_objects));
+  if (changes_members(seed)) add_all(timed, draw_replacements(plan, of_objects));
   if (has_windows_profile(seed)) {
     draw_profile(drawn.topology, of_planning);
     // The other seeds have faults that only a fixed majority survives.
@@ -221,12 +216,10 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
   // A node that is to stay broken must not be in the middle of a boot when it is broken.
   Dice of_reboots = dice.split();
   if (drawn.left_broken.empty() && !plan.has_sequences && of_reboots.chance(40)) {
-    for (Timed& step : draw_reboots(plan, drawn.topology, of_reboots)) {
-      timed.push_back(std::move(step));
-    }
+    add_all(timed, draw_reboots(plan, drawn.topology, of_reboots));
   }
   Dice of_unclustered = of_objects.split();
-  for (Timed& step : draw_unclustered(plan, timed, of_unclustered)) timed.push_back(std::move(step));
+  add_all(timed, draw_unclustered(plan, timed, of_unclustered));
   Dice of_dependencies = dice.split();
   Time faults_end = plan.safety;
   if (may_have_dependencies(seed)) {
@@ -246,9 +239,7 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
                                                : 60 * kSecond;
   // In a chain of providers, each VM is restored only after the one before it.
   drawn.recovery = std::max<Duration>(drawn.recovery, 20 * kSecond * plan.vms);
-  for (Timed& damage : draw_lasting_damage(plan, drawn.left_broken, faults_end, of_end)) {
-    timed.push_back(std::move(damage));
-  }
+  add_all(timed, draw_lasting_damage(plan, drawn.left_broken, faults_end, of_end));
   drawn.steps = in_order(std::move(timed));
   // As in a file, a step that names an added node by its ID gets that node's own name.
   const ClusterNames names = scenario::all_nodes(drawn).names;
@@ -262,14 +253,12 @@ scenario::Scenario draw(std::uint64_t seed, std::optional<std::uint32_t> nodes) 
 
 scenario::Outcome run_drawn(const scenario::Scenario& drawn, std::ostream* trace,
                             history::Sink* sink, incident::Evidence* evidence) {
-  scenario::VirtualRunOptions options;
-  options.trace_lines = trace;
-  options.sink = sink;
-  options.evidence = evidence;
-  options.skips_refused_faults = true;
-  options.stops_at_violation = true;
-  options.encodes_messages = drawn.seed % 8 == 0;
-  return scenario::run_virtual(drawn, options);
+  return scenario::run_virtual(drawn, {.trace_lines = trace,
+                                       .sink = sink,
+                                       .skips_refused_faults = true,
+                                       .stops_at_violation = true,
+                                       .encodes_messages = drawn.seed % 8 == 0,
+                                       .evidence = evidence});
 }
 
 }  // namespace failsim::explore

@@ -17,13 +17,11 @@ class FaultDrawer {
   std::vector<Timed> draw();
 
  private:
-  using Family = void (FaultDrawer::*)();
   struct Share {
-    Family family;
+    void (FaultDrawer::*family)();
     std::uint32_t weight;
     bool needs_two;  // nodes
   };
-  static const std::vector<Share>& families();
 
   // ---- families: each adds orders that begin at at_ or a little later ----
   void kill();
@@ -55,6 +53,23 @@ class FaultDrawer {
   void arm_point();
   std::string term_at(const std::string& point);
 
+  static constexpr Share kFamilies[] = {
+      {&FaultDrawer::kill, 18, false},          {&FaultDrawer::terminate, 4, false},
+      {&FaultDrawer::blackout, 3, false},       {&FaultDrawer::freeze, 14, false},
+      {&FaultDrawer::grey, 3, false},           {&FaultDrawer::cut_link, 6, true},
+      {&FaultDrawer::isolate, 8, true},         {&FaultDrawer::split, 5, true},
+      {&FaultDrawer::swizzle, 3, true},         {&FaultDrawer::silence, 7, true},
+      {&FaultDrawer::slow_link, 5, true},       {&FaultDrawer::lossy_link, 5, true},
+      {&FaultDrawer::hold_link, 4, true},       {&FaultDrawer::reset_link, 3, true},
+      {&FaultDrawer::cut_volume, 8, false},     {&FaultDrawer::cut_clients, 3, false},
+      {&FaultDrawer::stall_disk, 7, false},     {&FaultDrawer::slow_disk, 3, false},
+      {&FaultDrawer::fail_disk, 3, false},      {&FaultDrawer::stall_volume, 5, false},
+      {&FaultDrawer::restart_volume, 3, false}, {&FaultDrawer::fail_guest, 5, false},
+      {&FaultDrawer::trouble_guest, 3, false},  {&FaultDrawer::trouble_clock, 3, false},
+      {&FaultDrawer::arm_point, 10, false},     {&FaultDrawer::take_memory, 2, false},
+      {&FaultDrawer::replace_disk, 8, true},
+  };
+
   void add(const std::string& order, Duration lease, Duration after = 0) {
     timed_.push_back({at_ + after, fault(plan_, order + " for=" + in_text(lease))});
   }
@@ -78,32 +93,12 @@ class FaultDrawer {
   std::vector<Timed> timed_;
 };
 
-const std::vector<FaultDrawer::Share>& FaultDrawer::families() {
-  static const std::vector<Share> shares = {
-      {&FaultDrawer::kill, 18, false},          {&FaultDrawer::terminate, 4, false},
-      {&FaultDrawer::blackout, 3, false},       {&FaultDrawer::freeze, 14, false},
-      {&FaultDrawer::grey, 3, false},           {&FaultDrawer::cut_link, 6, true},
-      {&FaultDrawer::isolate, 8, true},         {&FaultDrawer::split, 5, true},
-      {&FaultDrawer::swizzle, 3, true},         {&FaultDrawer::silence, 7, true},
-      {&FaultDrawer::slow_link, 5, true},       {&FaultDrawer::lossy_link, 5, true},
-      {&FaultDrawer::hold_link, 4, true},       {&FaultDrawer::reset_link, 3, true},
-      {&FaultDrawer::cut_volume, 8, false},     {&FaultDrawer::cut_clients, 3, false},
-      {&FaultDrawer::stall_disk, 7, false},     {&FaultDrawer::slow_disk, 3, false},
-      {&FaultDrawer::fail_disk, 3, false},      {&FaultDrawer::stall_volume, 5, false},
-      {&FaultDrawer::restart_volume, 3, false}, {&FaultDrawer::fail_guest, 5, false},
-      {&FaultDrawer::trouble_guest, 3, false},  {&FaultDrawer::trouble_clock, 3, false},
-      {&FaultDrawer::arm_point, 10, false},     {&FaultDrawer::take_memory, 2, false},
-      {&FaultDrawer::replace_disk, 8, true},
-  };
-  return shares;
-}
-
 // Half of the seeds know a handful of kinds, the others nearly all.
 std::vector<Timed> FaultDrawer::draw() {
   if (dice_.chance(4)) return {};  // nothing breaks but what reactions do
   const std::uint64_t share = dice_.chance(50) ? 25 : 85;
   std::vector<std::uint32_t> weights;
-  for (const Share& family : families()) {
+  for (const Share& family : kFamilies) {
     const bool is_possible = plan_.nodes > 1 || !family.needs_two;
     weights.push_back(is_possible && dice_.chance(share) ? family.weight : 0);
   }
@@ -112,9 +107,7 @@ std::vector<Timed> FaultDrawer::draw() {
   }
   for (at_ = dice_.time(plan_.fault_min, plan_.fault_max); at_ < plan_.safety;
        at_ += dice_.time(plan_.fault_min, plan_.fault_max)) {
-    const Time begin = at_;
-    (this->*families()[dice_.weighted(weights)].family)();
-    at_ = begin;
+    (this->*kFamilies[dice_.weighted(weights)].family)();
   }
   return std::move(timed_);
 }

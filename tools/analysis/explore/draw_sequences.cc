@@ -22,7 +22,6 @@ class SequenceDrawer {
     Sequence sequence;
     std::uint32_t weight;
   };
-  static const std::vector<Share>& sequences();
 
   Duration depose();
   Duration give_up_and_return();
@@ -33,13 +32,23 @@ class SequenceDrawer {
   Duration replace_after_commit();
   Duration rejoin_with_own_entries();
 
+  static constexpr Share kSequences[] = {
+      {&SequenceDrawer::depose, 4},
+      {&SequenceDrawer::give_up_and_return, 6},
+      {&SequenceDrawer::elect_while_one_is_silent, 4},
+      {&SequenceDrawer::three_leaders, 3},
+      {&SequenceDrawer::vote_twice, 4},
+      {&SequenceDrawer::forget_what_two_know, 3},
+      {&SequenceDrawer::replace_after_commit, 2},
+      {&SequenceDrawer::rejoin_with_own_entries, 2},
+  };
+
   // Names of the nodes in a drawn order; the first is the one that leads, as far as that is known.
   std::vector<std::string> draw_roles();
   void add(Duration after, const std::string& order, Duration lease, const std::string& label = "");
   void react(const std::string& when, Duration after, const std::string& order, Duration lease,
              const std::string& label = "");
-  void heal_when(const std::string& when, Duration after, const std::string& label);
-  void heal(Duration after, const std::string& label);
+  void add_reaction(const std::string& when, Duration after, scenario::Effect effect);
   // A label that no other fault of the run has.
   std::string label(const std::string& name) { return name + "-" + std::to_string(number_); }
   static std::string active(const std::string& label) { return "fault(" + label + ").active"; }
@@ -54,29 +63,15 @@ class SequenceDrawer {
   Sequences drawn_;
 };
 
-const std::vector<SequenceDrawer::Share>& SequenceDrawer::sequences() {
-  static const std::vector<Share> shares = {
-      {&SequenceDrawer::depose, 4},
-      {&SequenceDrawer::give_up_and_return, 6},
-      {&SequenceDrawer::elect_while_one_is_silent, 4},
-      {&SequenceDrawer::three_leaders, 3},
-      {&SequenceDrawer::vote_twice, 4},
-      {&SequenceDrawer::forget_what_two_know, 3},
-      {&SequenceDrawer::replace_after_commit, 2},
-      {&SequenceDrawer::rejoin_with_own_entries, 2},
-  };
-  return shares;
-}
-
 // One kind in each run, now and then two: it is repeated until the time is over.
 Sequences SequenceDrawer::draw() {
   std::vector<std::uint32_t> weights;
-  for (const Share& share : sequences()) weights.push_back(share.weight);
+  for (const Share& share : kSequences) weights.push_back(share.weight);
   std::vector<std::size_t> kinds = {dice_.weighted(weights)};
   if (dice_.chance(25)) kinds.push_back(dice_.weighted(weights));
   for (at_ = dice_.time(100 * kMillisecond, 1200 * kMillisecond); at_ < plan_.safety;) {
     ++number_;
-    at_ += (this->*sequences()[dice_.pick(kinds)].sequence)();
+    at_ += (this->*kSequences[dice_.pick(kinds)].sequence)();
     at_ += dice_.time(500 * kMillisecond, 1500 * kMillisecond);
   }
   return std::move(drawn_);
@@ -102,23 +97,12 @@ void SequenceDrawer::add(Duration after, const std::string& order, Duration leas
 
 void SequenceDrawer::react(const std::string& when, Duration after, const std::string& order,
                            Duration lease, const std::string& label) {
-  scenario::Reaction reaction;
-  reaction.when = condition(when);
-  reaction.delay = after;
-  reaction.effect = fault(plan_, order + " for=" + in_text(lease), label);
-  drawn_.reactions.push_back(std::move(reaction));
+  add_reaction(when, after, fault(plan_, order + " for=" + in_text(lease), label));
 }
 
-void SequenceDrawer::heal_when(const std::string& when, Duration after, const std::string& label) {
-  scenario::Reaction reaction;
-  reaction.when = condition(when);
-  reaction.delay = after;
-  reaction.effect = scenario::Heal{label};
-  drawn_.reactions.push_back(std::move(reaction));
-}
-
-void SequenceDrawer::heal(Duration after, const std::string& label) {
-  drawn_.steps.push_back({at_ + after, scenario::Heal{label}});
+void SequenceDrawer::add_reaction(const std::string& when, Duration after,
+                                  scenario::Effect effect) {
+  drawn_.reactions.push_back({condition(when), after, 1, std::move(effect), {}});
 }
 
 // ---- Leaders ------------------------------------------------------------------------------------
@@ -153,7 +137,7 @@ Duration SequenceDrawer::give_up_and_return() {
   const Duration early =
       dice_.time(150 * kMillisecond, std::min(lease, 500 * kMillisecond + lease / 4));
   const Duration length = dice_.time(500 * kMillisecond, 1500 * kMillisecond);
-  heal_when(given_up, lease - early, silent);
+  add_reaction(given_up, lease - early, scenario::Heal{silent});
   // Slow on both sides, but not with the rest of the quorum.
   const Duration longest = dice_.time(50 * kMillisecond, 400 * kMillisecond);
   const std::string slowly = " min=" + in_text(longest / 2) + " max=" + in_text(longest);
@@ -194,13 +178,13 @@ Duration SequenceDrawer::three_leaders() {
   const Duration written = dice_.time(5 * kMillisecond, 300 * kMillisecond);
   add(0, "isolate " + first, 4 * kSecond, cut);
   react(second_leads, 0, "isolate " + second, 5 * kSecond, cut_second);
-  heal_when(second_leads, 0, cut);
+  add_reaction(second_leads, 0, scenario::Heal{cut});
   react(active(cut_second) + " and " + role(first, "Candidate"), dice_.time(0, 20 * kMillisecond),
         "disk-stall " + first, 700 * kMillisecond, stall);
   react(first_leads, written, "power-off " + first + " evidence=silent", 20 * kMillisecond);
   react(first_leads, written, "isolate " + third, 4 * kSecond);
-  heal_when(first_leads, written, stall);
-  heal_when(first_leads, written, cut_second);
+  add_reaction(first_leads, written, scenario::Heal{stall});
+  add_reaction(first_leads, written, scenario::Heal{cut_second});
   return 6 * kSecond;
 }
 
@@ -267,7 +251,7 @@ Duration SequenceDrawer::rejoin_with_own_entries() {
   const Duration length = dice_.time(700 * kMillisecond, 3 * kSecond);
   const std::string to_it = dice_.pick<std::string>({"", "", " class=control"});
   add(0, "isolate leader" + to_it, 5 * kSecond, cut);
-  heal(length, cut);
+  drawn_.steps.push_back({at_ + length, scenario::Heal{cut}});
   if (dice_.chance(50)) {
     add(length, "link-delay all->" + roles[0] + " min=0s max=300ms", kSecond);
   }

@@ -90,11 +90,8 @@ Scenario without_refused_faults(Scenario drawn) {
   // Each round takes something away, so there is a last one.
   for (;;) {
     FaultCourse course;
-    scenario::VirtualRunOptions options;
-    options.skips_refused_faults = true;
-    options.stops_at_violation = true;
-    options.faults = &course;
-    scenario::run_virtual(drawn, options);
+    scenario::run_virtual(
+        drawn, {.skips_refused_faults = true, .stops_at_violation = true, .faults = &course});
     const bool steps_changed = prune_steps(drawn, course);
     const bool reactions_changed = prune_reactions(drawn, course);
     if (!prune_references(drawn) && !steps_changed && !reactions_changed) return drawn;
