@@ -7,6 +7,7 @@
 
 #include <boost/json.hpp>
 
+#include "tools/check/judge.h"
 #include "tools/check/wording.h"
 
 namespace failsim::explore {
@@ -199,8 +200,8 @@ void print_coverage(const Report& report, std::ostream& out) {
   }
   print_points(report.coverage, out);
   out << "Invariants, and how often each was evaluated\n";
-  for (const std::string_view label : invariant_labels()) {
-    print_count(count_of(report.evaluations, label), label, out);
+  for (const history::Rule& rule : history::rules()) {
+    print_count(count_of(report.evaluations, rule.label), rule.label, out);
   }
 }
 

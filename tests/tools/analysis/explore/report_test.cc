@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tools/check/judge.h"
+
 namespace failsim::explore {
 namespace {
 
@@ -17,10 +19,10 @@ Report whole() {
   report.seeds = 10;
   report.virtual_time = 600 * kSecond;
   report.wall_time = 2 * kSecond;
-  for (const Sometimes& one : sometimes()) report.coverage[std::string(one.key)] = 1;
+  for (const Sometimes& one : sometimes()) report.coverage[one.key] = 1;
   for (const std::string& point : points_to_pass()) report.coverage[point_key(point)] = 1;
-  for (const std::string_view label : invariant_labels())
-    report.evaluations[std::string(label)] = 2;
+  for (const history::Rule& rule : history::rules())
+    report.evaluations[std::string(rule.label)] = 2;
   return report;
 }
 
