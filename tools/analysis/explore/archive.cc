@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdio>
-#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <sstream>
@@ -26,17 +25,6 @@ namespace fs = std::filesystem;
 
 constexpr char kSeedsFile[] = "seeds";
 
-Result<std::string> read_file(const fs::path& file) {
-  std::ifstream stream(file, std::ios::binary);
-  std::ostringstream text;
-  text << stream.rdbuf();
-  if (!stream) {
-    return Error{Code::kNotFound, "The file " + file.string() + " cannot be read.",
-                 "Check the path."};
-  }
-  return text.str();
-}
-
 // FNV-1a: a short name for a text, the same on every machine.
 std::string short_hash(std::string_view text) {
   std::uint32_t hash = 2166136261u;
@@ -57,7 +45,7 @@ Result<std::vector<std::uint64_t>> read_seeds(const fs::path& file) {
   for (std::string line; std::getline(lines, line);) {
     ++number;
     line = line.substr(0, line.find('#'));
-    line.erase(std::remove(line.begin(), line.end(), ' '), line.end());
+    std::erase(line, ' ');
     if (line.empty()) continue;
     std::uint64_t seed = 0;
     const auto [end, problem] = std::from_chars(line.data(), line.data() + line.size(), seed);
@@ -104,6 +92,17 @@ std::vector<std::string> fault_lines(const scenario::Scenario& scenario) {
 }
 
 }  // namespace
+
+Result<std::string> read_file(const fs::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  std::ostringstream text;
+  text << stream.rdbuf();
+  if (!stream) {
+    return Error{Code::kNotFound, "The file " + file.string() + " cannot be read.",
+                 "Check the path."};
+  }
+  return text.str();
+}
 
 Result<Corpus> load_corpus(const std::string& folder) {
   std::error_code problem;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,9 @@ struct Corpus {
   std::vector<scenario::Scenario> scenarios;  // of the folders with a scenario.yaml, by name
   std::vector<std::uint64_t> seeds;           // of the file `seeds`: one a line, # begins a comment
 };
+
+// The error is kNotFound.
+Result<std::string> read_file(const std::filesystem::path& file);
 
 // kNotFound if there is no such folder, kInvalidData naming the file that is not understood.
 Result<Corpus> load_corpus(const std::string& folder);

@@ -1,7 +1,6 @@
 #include "tools/analysis/explore/campaign.h"
 
 #include <algorithm>
-#include <atomic>
 #include <condition_variable>
 #include <cstdlib>
 #include <map>
@@ -15,12 +14,11 @@
 namespace failsim::explore {
 namespace {
 
+// A run that takes longer than this hangs, and the process ends with kTimeoutStatus.
+constexpr std::chrono::seconds kLongestRun{120};
 constexpr int kTimeoutStatus = 124;
+constexpr std::uint32_t kMostMinimisingRuns = 3000;
 constexpr char kTwoRunsDiffer[] = "replay";
-
-Duration nanoseconds(Wall::duration duration) {
-  return std::chrono::duration_cast<std::chrono::nanoseconds>(duration).count();
-}
 
 // What the threads of a campaign share.
 class Campaign {
@@ -49,9 +47,8 @@ class Campaign {
   std::optional<Job> next();
   void perform(const Job& job);
   void failed(const Job& job, const std::string& label, const std::string& text, Time at);
-  void minimise_next(std::size_t worker);
-  void minimise_one(Failure& failure, const scenario::Scenario& failing);
-  void watch();
+  void minimise_next();
+  void watch(const std::stop_token& stop);
   bool is_budget_spent() const {
     return options_.budget && Wall::now() - begin_ >= *options_.budget;
   }
@@ -63,8 +60,6 @@ class Campaign {
   const Wall::time_point begin_ = Wall::now();
 
   std::mutex mutex_;  // of the rest
-  std::condition_variable done_;
-  bool is_done_ = false;
   bool is_stopped_ = false;
   std::size_t next_of_corpus_ = 0;
   std::uint64_t next_seed_ = 0;  // of this shard, counted from 0
@@ -77,18 +72,19 @@ class Campaign {
 // ---- Threads ------------------------------------------------------------------------------------
 
 void Campaign::on_threads(const std::function<void(std::size_t worker)>& work) {
-  std::vector<std::thread> threads;
+  std::vector<std::jthread> threads;
   for (std::size_t worker = 1; worker < options_.jobs; ++worker) threads.emplace_back(work, worker);
   work(0);
-  for (std::thread& thread : threads) thread.join();
 }
 
 // A run that hangs cannot be ended from outside: say which it is, and end.
-void Campaign::watch() {
+void Campaign::watch(const std::stop_token& stop) {
+  std::condition_variable_any timer;
   std::unique_lock lock(mutex_);
-  while (!done_.wait_for(lock, std::chrono::seconds(1), [this] { return is_done_; })) {
+  while (!timer.wait_for(lock, stop, std::chrono::seconds(1),
+                         [&stop] { return stop.stop_requested(); })) {
     for (const auto& [worker, run] : running_) {
-      if (Wall::now() - run.second < options_.patience) continue;
+      if (Wall::now() - run.second < kLongestRun) continue;
       err_ << run.first << " does not end. Show it with --verbose, or with a debugger.\n";
       err_.flush();
       std::_Exit(kTimeoutStatus);
@@ -98,19 +94,11 @@ void Campaign::watch() {
 
 Report Campaign::run() {
   tell_failed_assertions();
-  std::thread watchdog([this] { watch(); });
+  const std::jthread watchdog([this](const std::stop_token& stop) { watch(stop); });
   on_threads([this](std::size_t worker) { search(worker); });
-  report_.wall_time = nanoseconds(Wall::now() - begin_);
-  if (worlds_.save) on_threads([this](std::size_t worker) { minimise_next(worker); });
-  {
-    const std::lock_guard lock(mutex_);
-    is_done_ = true;
-  }
-  done_.notify_all();
-  watchdog.join();
-  std::stable_sort(
-      report_.failures.begin(), report_.failures.end(),
-      [](const Failure& left, const Failure& right) { return left.seed < right.seed; });
+  report_.wall_time = std::chrono::nanoseconds(Wall::now() - begin_).count();
+  if (worlds_.save) on_threads([this](std::size_t) { minimise_next(); });
+  std::ranges::stable_sort(report_.failures, {}, &Failure::seed);
   return std::move(report_);
 }
 
@@ -121,20 +109,13 @@ std::optional<Campaign::Job> Campaign::next() {
   {
     const std::lock_guard lock(mutex_);
     if (is_stopped_) return std::nullopt;
-    if (next_of_corpus_ < corpus_.size()) {
-      Job job;
-      job.scenario = corpus_[next_of_corpus_++];
-      return job;
-    }
+    if (next_of_corpus_ < corpus_.size()) return Job{corpus_[next_of_corpus_++], std::nullopt};
     if (is_budget_spent()) return std::nullopt;
     number = options_.shard - 1 + options_.shards * next_seed_++;
     if (options_.seeds && number >= *options_.seeds) return std::nullopt;
   }
-  Job job;
-  job.seed = options_.first_seed + number;
-  job.scenario = worlds_.draw(*job.seed);
-  job.runs_twice = *job.seed % options_.twice_every == 0;
-  return job;
+  const std::uint64_t seed = options_.first_seed + number;
+  return Job{worlds_.draw(seed), seed, seed % options_.twice_every == 0};
 }
 
 void Campaign::search(std::size_t worker) {
@@ -185,7 +166,8 @@ void Campaign::failed(const Job& job, const std::string& label, const std::strin
 // ---- Making smaller -----------------------------------------------------------------------------
 
 // Of each label the first failure.
-void Campaign::minimise_next(std::size_t) {
+void Campaign::minimise_next() {
+  const Run run_one = [this](const scenario::Scenario& one) { return worlds_.run(one, nullptr); };
   for (;;) {
     std::size_t at = 0;
     Failure failure;
@@ -194,29 +176,15 @@ void Campaign::minimise_next(std::size_t) {
       at = next_failure_++;
       if (at >= report_.failures.size()) return;
       failure = report_.failures[at];
-      const auto same = [&](const Failure& other) { return other.label == failure.label; };
-      const auto first = std::find_if(report_.failures.begin(), report_.failures.end(), same);
+      const auto first = std::ranges::find(report_.failures, failure.label, &Failure::label);
       if (first != report_.failures.begin() + static_cast<std::ptrdiff_t>(at)) continue;
     }
     if (failure.label == kTwoRunsDiffer) continue;  // nothing is sure about it
-    minimise_one(failure, failing_[at]);
+    failure.saved =
+        worlds_.save(minimise_failure(failure, failing_[at], run_one, options_), failure);
     const std::lock_guard lock(mutex_);
     report_.failures[at] = failure;
   }
-}
-
-void Campaign::minimise_one(Failure& failure, const scenario::Scenario& failing) {
-  const Wall::time_point end = Wall::now() + options_.minimise_budget;
-  MinimiseLimits limits;
-  limits.runs = options_.minimise_runs;
-  limits.is_over = [end] { return Wall::now() >= end; };
-  const Minimised smallest = minimise(
-      failing, failure.label,
-      [this](const scenario::Scenario& scenario) { return worlds_.run(scenario, nullptr); },
-      limits);
-  failure.minimising = smallest.runs;
-  failure.steps = smallest.scenario.steps.size() + smallest.scenario.reactions.size();
-  failure.saved = worlds_.save(smallest, failure);
 }
 
 // ---- Two runs -----------------------------------------------------------------------------------
@@ -251,6 +219,16 @@ const invariants::Violation* judged(const scenario::Outcome& outcome) {
   return nullptr;
 }
 
+Minimised minimise_failure(Failure& failure, const scenario::Scenario& failing, const Run& run,
+                           const CampaignOptions& options) {
+  const Wall::time_point end = Wall::now() + options.minimise_budget;
+  Minimised smallest = minimise(failing, failure.label, run,
+                                {kMostMinimisingRuns, [end] { return Wall::now() >= end; }});
+  failure.minimising = smallest.runs;
+  failure.steps = smallest.scenario.steps.size() + smallest.scenario.reactions.size();
+  return smallest;
+}
+
 Report run_campaign(const CampaignOptions& options, const std::vector<scenario::Scenario>& corpus,
                     const Worlds& worlds, std::ostream& err) {
   return Campaign(options, corpus, worlds, err).run();
@@ -263,10 +241,7 @@ bool show_divergence(const scenario::Scenario& scenario, const Worlds& worlds, s
   worlds.run(scenario, &second);
   const std::vector<std::string> one = lines_of(first.str());
   const std::vector<std::string> other = lines_of(second.str());
-  const auto length = std::min(one.size(), other.size());
-  const auto differing =
-      std::mismatch(one.begin(), one.begin() + static_cast<std::ptrdiff_t>(length), other.begin());
-  const auto at = static_cast<std::size_t>(differing.first - one.begin());
+  const auto at = static_cast<std::size_t>(std::ranges::mismatch(one, other).in1 - one.begin());
   if (at == one.size() && at == other.size()) return false;
   out << scenario.name << ": two runs differ from step " << at + 1 << " on\n";
   show_around("the first run", one, at, out);

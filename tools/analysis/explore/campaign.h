@@ -27,11 +27,8 @@ struct CampaignOptions {
   std::uint64_t shard = 1;      // this one of `shards`: every shards-th seed
   std::uint64_t shards = 1;
   std::uint64_t twice_every = 32;  // so many seeds, one is run twice
-  // What each failure's label is minimised with, once.
-  std::uint32_t minimise_runs = 3000;
+  // The first failure of each label is minimised for at most this long.
   std::chrono::nanoseconds minimise_budget = std::chrono::seconds(120);
-  // A single run that takes longer than this hangs: the process ends with 124.
-  std::chrono::nanoseconds patience = std::chrono::seconds(120);
 };
 
 // How the campaign gets and runs its scenarios; called from several threads at once.
@@ -48,6 +45,10 @@ struct Worlds {
 // What is judged in a run: the first violation that is not merely "could not be injected" or "never
 // triggered"; for those a drawn scenario is not to blame. Null if there is none.
 const invariants::Violation* judged(const scenario::Outcome& outcome);
+
+// Minimises the scenario of a failure, and notes its size and the number of runs in `failure`.
+Minimised minimise_failure(Failure& failure, const scenario::Scenario& failing, const Run& run,
+                           const CampaignOptions& options);
 
 Report run_campaign(const CampaignOptions& options, const std::vector<scenario::Scenario>& corpus,
                     const Worlds& worlds, std::ostream& err);

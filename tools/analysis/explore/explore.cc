@@ -1,38 +1,13 @@
 #include "tools/analysis/explore/explore.h"
 
-#include <fstream>
 #include <mutex>
-#include <sstream>
 #include <utility>
 
 #include "tools/analysis/explore/archive.h"
 #include "tools/analysis/explore/draw.h"
-#include "tools/analysis/explore/one_seed.h"
 
 namespace failsim::explore {
 namespace {
-
-// Told by several threads of a campaign.
-class Archivist {
- public:
-  Archivist(std::string folder, const Tell& tell) : folder_(std::move(folder)), tell_(tell) {}
-
-  std::string save(const Minimised& smallest, const Failure& failure) {
-    const Result<std::string> saved = save_failure(folder_, smallest, failure);
-    if (saved) return saved.value();
-    const std::lock_guard lock(mutex_);
-    tell_(saved.error());
-    has_failed_ = true;
-    return "";
-  }
-  bool has_failed() const { return has_failed_; }
-
- private:
-  const std::string folder_;
-  const Tell& tell_;
-  std::mutex mutex_;
-  bool has_failed_ = false;
-};
 
 void print_result(const Report& report, const ExploreOptions& options, std::ostream& out,
                   std::ostream& err) {
@@ -57,10 +32,16 @@ int explore_many(const ExploreOptions& options, Worlds worlds, const Tell& tell,
     corpus = loaded.value().scenarios;
     for (const std::uint64_t seed : loaded.value().seeds) corpus.push_back(worlds.draw(seed));
   }
-  Archivist archivist(options.keep, tell);
+  std::mutex mutex;  // Several threads save their failures.
+  bool has_failed_to_save = false;
   if (!options.keep.empty()) {
-    worlds.save = [&archivist](const Minimised& smallest, const Failure& failure) {
-      return archivist.save(smallest, failure);
+    worlds.save = [&](const Minimised& smallest, const Failure& failure) -> std::string {
+      const Result<std::string> saved = save_failure(options.keep, smallest, failure);
+      if (saved) return saved.value();
+      const std::lock_guard lock(mutex);
+      tell(saved.error());
+      has_failed_to_save = true;
+      return "";
     };
   }
   Report report = run_campaign(options.campaign, corpus, worlds, err);
@@ -72,17 +53,16 @@ int explore_many(const ExploreOptions& options, Worlds worlds, const Tell& tell,
   }
   print_result(report, options, out, err);
   const int status = exit_status(report, options.requires_coverage);
-  return status == 0 && archivist.has_failed() ? kInternal : status;
+  return status == 0 && has_failed_to_save ? kInternal : status;
 }
 
 // ---- Shards -------------------------------------------------------------------------------------
 
-Result<Report> read_report(const std::string& file) {
-  std::ifstream stream(file, std::ios::binary);
-  std::ostringstream text;
-  text << stream.rdbuf();
-  if (stream) return report_from_json(text.str(), file);
-  return Error{Code::kNotFound, "The file " + file + " cannot be read.", "Check the path."};
+std::optional<Error> merge_file(Report& merged, const std::string& file) {
+  const Result<std::string> text = read_file(file);
+  if (!text) return text.error();
+  const Result<Report> report = report_from_json(text.value(), file);
+  return report ? merge(merged, report.value(), file) : report.error();
 }
 
 }  // namespace
@@ -117,13 +97,7 @@ int merge_main(const std::vector<std::string>& files, const ExploreOptions& opti
                const Tell& tell, std::ostream& out, std::ostream& err) {
   Report merged;
   for (const std::string& file : files) {
-    const Result<Report> report = read_report(file);
-    std::optional<Error> error;
-    if (!report) {
-      error = report.error();
-    } else {
-      error = merge(merged, report.value(), file);
-    }
+    const std::optional<Error> error = merge_file(merged, file);
     if (!error) continue;
     tell(*error);
     return kUsage;

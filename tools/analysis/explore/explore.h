@@ -43,6 +43,9 @@ using Tell = std::function<void(const Error&)>;
 // and a file could not be written.
 int explore_main(const ExploreOptions& options, const Tell& tell, std::ostream& out,
                  std::ostream& err);
+// The part of explore_main() for `options.seed`, which must be set (one_seed.cc).
+int explore_one(const ExploreOptions& options, const Worlds& worlds, const Tell& tell,
+                std::ostream& out, std::ostream& err);
 // `failsim explore merge`: one report from the JSON of several shards. Inconclusive when nothing
 // failed and a shard is missing; kUsage for one that is given twice or is of another campaign.
 int merge_main(const std::vector<std::string>& files, const ExploreOptions& options,

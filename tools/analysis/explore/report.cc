@@ -19,12 +19,6 @@ using history::in_seconds;
 
 constexpr std::int64_t kVersion = 2;
 
-json::object object_of(const Counts& counts) {
-  json::object object;
-  for (const auto& [name, count] : counts) object[name] = count;
-  return object;
-}
-
 Counts counts_of(const json::value& value) {
   Counts counts;
   for (const auto& [name, count] : value.as_object()) {
@@ -67,22 +61,11 @@ Failure failure_of(const json::object& object) {
   return failure;
 }
 
-template <typename Number>
-json::value optional_number(const std::optional<Number>& number) {
-  return number ? json::value(*number) : json::value(nullptr);
-}
-
-template <typename Number>
-std::optional<Number> optional_number_of(const json::value& value) {
-  if (value.is_null()) return std::nullopt;
-  return value.to_number<Number>();
-}
-
 // A part says which it is; a merged report, which ones are in it.
 void put_campaign(json::object& object, const Report& report) {
   object["first_seed"] = report.campaign.first_seed;
-  object["wanted_seeds"] = optional_number(report.campaign.seeds);
-  object["budget_ns"] = optional_number(report.campaign.budget);
+  object["wanted_seeds"] = json::value_from(report.campaign.seeds);
+  object["budget_ns"] = json::value_from(report.campaign.budget);
   object["plant"] = report.campaign.plant;
   object["shards"] = report.campaign.shards;
   if (!report.is_merged && report.parts.size() == 1) {
@@ -95,8 +78,8 @@ void put_campaign(json::object& object, const Report& report) {
 
 void take_campaign(const json::object& object, Report& report) {
   report.campaign.first_seed = object.at("first_seed").to_number<std::uint64_t>();
-  report.campaign.seeds = optional_number_of<std::uint64_t>(object.at("wanted_seeds"));
-  report.campaign.budget = optional_number_of<Duration>(object.at("budget_ns"));
+  report.campaign.seeds = json::value_to<std::optional<std::uint64_t>>(object.at("wanted_seeds"));
+  report.campaign.budget = json::value_to<std::optional<Duration>>(object.at("budget_ns"));
   report.campaign.plant = text_of(object.at("plant"));
   report.campaign.shards = object.at("shards").to_number<std::uint64_t>();
   report.is_merged = object.contains("merged_shards");
@@ -272,8 +255,8 @@ std::string to_json(const Report& report) {
   object["failures"] = std::move(failures);
   object["never_happened"] = json::value_from(missing.never_happened);
   object["never_evaluated"] = json::value_from(missing.never_evaluated);
-  object["coverage"] = object_of(report.coverage);
-  object["evaluations"] = object_of(report.evaluations);
+  object["coverage"] = json::value_from(report.coverage);
+  object["evaluations"] = json::value_from(report.evaluations);
   return json::serialize(object);
 }
 
@@ -318,8 +301,8 @@ void print(const Report& report, bool requires_coverage, std::ostream& out, std:
     err << "Part " << part_name(part, report.campaign)
         << " is missing, so the results of its seeds are unknown.\n";
   }
+  if (!requires_coverage) return;
   const Gaps missing = gaps(report.coverage, report.evaluations);
-  if (!requires_coverage || missing.empty()) return;
   for (const std::string& key : missing.never_happened) err << "never happened: " << key << '\n';
   for (const std::string& label : missing.never_evaluated) {
     err << "never evaluated: " << label << '\n';
