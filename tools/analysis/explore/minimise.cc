@@ -55,7 +55,6 @@ class Minimiser {
  private:
   // Takes it if it still fails.
   bool take(const scenario::Scenario& candidate);
-  bool fails(const scenario::Scenario& candidate);
   void cut_tail();
   void drop(const std::function<bool(const scenario::Effect&)>& may_go);
   void descend(std::vector<scenario::Scenario> (*variants_of)(const scenario::Scenario&));
@@ -69,18 +68,14 @@ class Minimiser {
   bool is_out_of_limits_ = false;
 };
 
-bool Minimiser::fails(const scenario::Scenario& candidate) {
+bool Minimiser::take(const scenario::Scenario& candidate) {
   if (runs_ >= limits_.runs || (limits_.is_over && limits_.is_over())) {
     is_out_of_limits_ = true;
     return false;
   }
   if (is_sound_ && !scenario::lint(candidate).empty()) return false;
   ++runs_;
-  return find_violation(run_(candidate), label_) != nullptr;
-}
-
-bool Minimiser::take(const scenario::Scenario& candidate) {
-  if (!fails(candidate)) return false;
+  if (find_violation(run_(candidate), label_) == nullptr) return false;
   best_ = candidate;
   return true;
 }
@@ -153,8 +148,7 @@ Minimised Minimiser::minimise() {
 
 const invariants::Violation* find_violation(const scenario::Outcome& outcome,
                                             const std::string& label) {
-  const auto found = std::find_if(outcome.violations.begin(), outcome.violations.end(),
-                                  [&](const auto& violation) { return violation.label == label; });
+  const auto found = std::ranges::find(outcome.violations, label, &invariants::Violation::label);
   return found == outcome.violations.end() ? nullptr : &*found;
 }
 

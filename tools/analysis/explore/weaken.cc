@@ -138,8 +138,6 @@ std::vector<Scenario> smaller_clusters(const Scenario& scenario) {
   }
   variants.add([](Scenario& smaller) { return remove_node(smaller) && remove_node(smaller); });
   variants.add(remove_node);
-  // The worlds that all scenarios begin with.
-  const scenario::Topology plain;
   for (const auto& [name, value] : scenario.topology.settings) {
     variants.add([name](Scenario& smaller) {
       // A cluster with the heartbeats of its tests, not with those of a slow network.
@@ -148,30 +146,19 @@ std::vector<Scenario> smaller_clusters(const Scenario& scenario) {
       return change(smaller.topology.settings[name], std::string("3"));
     });
   }
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.link_loss_per_mille, plain.link_loss_per_mille);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.link_duplicate_per_mille, plain.link_duplicate_per_mille);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.link_delay_max, plain.link_delay_max);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.link_bytes_per_second, plain.link_bytes_per_second);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.disk_sync_max, plain.disk_sync_max);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.guest_quantum, plain.guest_quantum);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.compact_every, plain.compact_every);
-  });
-  variants.add([&](Scenario& smaller) {
-    return change(smaller.topology.node_memory_bytes, plain.node_memory_bytes);
-  });
+  const auto reset = [&variants](auto field) {
+    variants.add([field](Scenario& smaller) {
+      return change(smaller.topology.*field, scenario::Topology().*field);
+    });
+  };
+  reset(&scenario::Topology::link_loss_per_mille);
+  reset(&scenario::Topology::link_duplicate_per_mille);
+  reset(&scenario::Topology::link_delay_max);
+  reset(&scenario::Topology::link_bytes_per_second);
+  reset(&scenario::Topology::disk_sync_max);
+  reset(&scenario::Topology::guest_quantum);
+  reset(&scenario::Topology::compact_every);
+  reset(&scenario::Topology::node_memory_bytes);
   return variants.take();
 }
 
