@@ -19,6 +19,7 @@
 #include "cluster/state/vm_hardware.h"
 #include "cluster/state/volumes.h"
 #include "cluster/vm/vm_config.h"
+#include "tools/analysis/whatif/cases.h"
 #include "tools/backend/cluster_file/keys.h"
 
 namespace failsim::whatif {
@@ -211,11 +212,8 @@ Refused Alteration::remove(const ObjectName& object) {
 }
 
 Refused Alteration::remove_node(NodeId id) {
-  pb::Request request;
-  request.mutable_pause_node()->set_node(id);
-  request.mutable_pause_node()->set_drain(true);
   if (state().node(id)->state() == pb::NODE_UP) {
-    if (Refused refused = ask(request)) return refused;
+    if (Refused refused = ask(drain_request(id))) return refused;
   }
   const std::vector<const pb::Vm*> left = state().groups_on(id);
   if (!left.empty()) {
@@ -227,6 +225,7 @@ Refused Alteration::remove_node(NodeId id) {
                      left.front()->name() + " cannot leave it" + with_own_names(why, names_) + ".",
                  "--drain " + shell_word(names_.nodes.at(id)) + " lists every such group."};
   }
+  pb::Request request;
   request.mutable_evict_node()->set_node(id);
   if (Refused refused = ask(request)) return refused;
   if (!state().node(id)->evicted()) {

@@ -108,10 +108,7 @@ void add_whole_switches(std::vector<Case>& cases) {
 // Returns the case in which one object is lost.
 Result<Case> loss_of(const ClusterState& state, const Names& names, const std::string& typed,
                      const std::vector<CaseKind>& kinds) {
-  std::vector<Case> all;
-  for (const CaseKind kind : kinds) {
-    for (Case& one : cases_of(state, names, kind)) all.push_back(std::move(one));
-  }
+  std::vector<Case> all = cases_of(state, names, kinds);
   add_whole_switches(all);
   std::vector<std::string_view> known;
   for (const Case& one : all) {
@@ -211,6 +208,15 @@ std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKi
   return cases;
 }
 
+std::vector<Case> cases_of(const ClusterState& state, const Names& names,
+                           std::span<const CaseKind> kinds) {
+  std::vector<Case> all;
+  for (const CaseKind kind : kinds) {
+    for (Case& one : cases_of(state, names, kind)) all.push_back(std::move(one));
+  }
+  return all;
+}
+
 Result<Case> named_case(const ClusterState& state, const Names& names,
                         const std::vector<std::string>& lost, const std::string& drained) {
   Case all{CaseKind::kSet};
@@ -234,6 +240,13 @@ Result<Case> named_case(const ClusterState& state, const Names& names,
   const bool is_pair = all.of.size() == 2 && losses.value().back().kind == CaseKind::kNode;
   if (drained.empty() && is_pair) all.kind = CaseKind::kPair;
   return all;
+}
+
+pb::Request drain_request(NodeId node) {
+  pb::Request request;
+  request.mutable_pause_node()->set_node(node);
+  request.mutable_pause_node()->set_drain(true);
+  return request;
 }
 
 pb::Request switch_removal(const ClusterState& state, NodeId node, const std::string& lost) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -68,6 +69,8 @@ struct Case {
 // Returns the cases of this kind among the nodes that are Up. A single-site cluster has no site
 // case.
 std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKind kind);
+std::vector<Case> cases_of(const ClusterState& state, const Names& names,
+                           std::span<const CaseKind> kinds);
 
 // Returns the case in which the node `drained`, if not empty, is drained and all of `lost` is lost.
 // Those are the names of nodes, sites, networks, volumes, switches and the witness's disk,
@@ -76,6 +79,7 @@ std::vector<Case> cases_of(const ClusterState& state, const Names& names, CaseKi
 Result<Case> named_case(const ClusterState& state, const Names& names,
                         const std::vector<std::string>& lost, const std::string& drained);
 
+pb::Request drain_request(NodeId node);
 // Returns the request that takes a switch from a node, and leaves the adapters of VMs as they are.
 pb::Request switch_removal(const ClusterState& state, NodeId node, const std::string& lost);
 

@@ -29,16 +29,14 @@ std::optional<std::vector<Risk>> risks_of(const Forecast& cluster, const std::st
   if (row == nullptr || row->is_core() || !is_in_service(state, *row)) return std::nullopt;
   const std::optional<Forecast> later = cluster.balanced();
   std::vector<Risk> risks;
-  for (const CaseKind kind : kSingleLosses) {
-    for (const Case& one : cases_of(state, cluster.names(), kind)) {
-      // Another node's switch cannot stop the group, because a live migration preempts no VM.
-      if (!one.switches.empty() && one.switches.begin()->first != row->owner()) continue;
-      const std::optional<GroupOutcome> now = outcome_for(*row, cluster.outcome_of(one));
-      if (now) risks.push_back({one, *now});
-      if (!later || stays_down(now)) continue;
-      const std::optional<GroupOutcome> then = outcome_for(*row, later->outcome_of(one));
-      if (stays_down(then)) risks.push_back({one, *then, true});
-    }
+  for (const Case& one : cases_of(state, cluster.names(), kSingleLosses)) {
+    // Another node's switch cannot stop the group, because a live migration preempts no VM.
+    if (!one.switches.empty() && one.switches.begin()->first != row->owner()) continue;
+    const std::optional<GroupOutcome> now = outcome_for(*row, cluster.outcome_of(one));
+    if (now) risks.push_back({one, *now});
+    if (!later || stays_down(now)) continue;
+    const std::optional<GroupOutcome> then = outcome_for(*row, later->outcome_of(one));
+    if (stays_down(then)) risks.push_back({one, *then, true});
   }
   std::ranges::stable_partition(risks, [](const Risk& one) { return stays_down(one.outcome); });
   return risks;

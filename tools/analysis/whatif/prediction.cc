@@ -69,13 +69,6 @@ void count_votes(const ClusterState& state, Outcome& outcome) {
   outcome.has_quorum = raft::is_quorum(voters, is_present);
 }
 
-pb::Request drain_request(NodeId node) {
-  pb::Request request;
-  request.mutable_pause_node()->set_node(node);
-  request.mutable_pause_node()->set_drain(true);
-  return request;
-}
-
 // The worst moment to lose another node is when it has received the VMs of the drained node. The
 // worst moment to lose the drained node itself is when the drain begins.
 std::optional<Error> dry_run_drain(DryRun& dry_run, const Case& one) {

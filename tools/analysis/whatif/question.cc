@@ -149,10 +149,8 @@ std::vector<Case> Inquiry::cases_in(const Forecast& cluster, const Kinds& kinds)
     if (Result<Case> named = named_in(cluster)) cases.push_back(named.take());
     return cases;
   }
-  for (const CaseKind kind : kinds) {
-    for (Case& one : cases_of(cluster.state(), cluster.names(), kind)) {
-      if (!undescribed_loss(one, subject_.described)) cases.push_back(std::move(one));
-    }
+  for (Case& one : cases_of(cluster.state(), cluster.names(), kinds)) {
+    if (!undescribed_loss(one, subject_.described)) cases.push_back(std::move(one));
   }
   return cases;
 }

@@ -50,12 +50,8 @@ void ExposureWatch::observe(const DryRun& moment, std::size_t patch, bool must_t
 ExposureWatch::Failures ExposureWatch::not_survived_at(DryRun moment) const {
   moment.include_balancer(false);
   const Forecast cluster(std::move(moment), names_);
-  std::vector<Case> cases;
-  for (const CaseKind kind : kinds_) {
-    for (Case& one : cases_of(cluster.state(), names_, kind)) cases.push_back(std::move(one));
-  }
   Failures failures;
-  for (Outcome& outcome : cluster.outcomes_now(cases)) {
+  for (Outcome& outcome : cluster.outcomes_now(cases_of(cluster.state(), names_, kinds_))) {
     // A VM that is performing its stop action goes down whatever fails.
     std::erase_if(outcome.groups, [&cluster](const GroupOutcome& one) {
       return one.kind != GroupOutcome::Kind::kDown ||

@@ -106,10 +106,7 @@ NightPlayer::Failure NightPlayer::drain(NodeId node) {
   patch().groups = static_cast<std::size_t>(std::ranges::count_if(
       state().groups_on(node), [this](const pb::Vm* one) { return runs(state(), *one); }));
   const std::string fails = patch().node + " cannot be drained";
-  pb::Request request;
-  request.mutable_pause_node()->set_node(node);
-  request.mutable_pause_node()->set_drain(true);
-  if (const std::optional<Error> refused = run_.ask(request)) {
+  if (const std::optional<Error> refused = run_.ask(drain_request(node))) {
     return {{"drain", fails + ". " + with_own_names(refused->message, cluster_.names())}};
   }
   wait_until([&] { return !is_draining(*state().node(node)); });

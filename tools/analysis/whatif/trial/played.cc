@@ -94,10 +94,7 @@ SimulatedCluster::Played SimulatedCluster::play(const Case& one) {
   const Time begin = world_.now();
   const Duration lease = state().lease_length();
   if (one.kind == CaseKind::kDrain) {
-    pb::Request request;
-    request.mutable_pause_node()->set_node(one.nodes.front());
-    request.mutable_pause_node()->set_drain(true);
-    ask(request);
+    ask(drain_request(one.nodes.front()));
   } else {
     for (const NodeId node : one.nodes) world_.power_off(node);
   }

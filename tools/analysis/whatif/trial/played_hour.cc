@@ -50,9 +50,7 @@ void SimulatedCluster::await_balancing() {
 void SimulatedCluster::cause(const Case& one) {
   pb::Request request;
   if (one.drained != kNoNode) {
-    request.mutable_pause_node()->set_node(one.drained);
-    request.mutable_pause_node()->set_drain(true);
-    ask(request);
+    ask(drain_request(one.drained));
     come_to_rest(10 * kSecond);
   }
   if (one.kind == CaseKind::kDrain) {

@@ -23,10 +23,7 @@ SimulatedCluster::Played SimulatedCluster::play_night(const std::vector<NodeId>&
     return wants_to_return(*group) || group->job() != 0 || group->has_operation();
   };
   for (const NodeId node : nodes) {
-    pb::Request request;
-    request.mutable_pause_node()->set_node(node);
-    request.mutable_pause_node()->set_drain(true);
-    ask(request);
+    ask(drain_request(node));
     await("A drain", [&] {
       return drain_status(*state().node(node)) == DrainStatus::kCompleted &&
              votes_are_settled(state());
@@ -37,6 +34,7 @@ SimulatedCluster::Played SimulatedCluster::play_night(const std::vector<NodeId>&
     const Time started = world_.now();
     await("A reboot", [&] { return state().node(node)->state() == pb::NODE_UP; });
     joining += world_.now() - started;
+    pb::Request request;
     request.mutable_resume_node()->set_node(node);
     request.mutable_resume_node()->set_failback(pb::FAILBACK_IMMEDIATE);
     ask(request);
