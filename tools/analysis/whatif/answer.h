@@ -56,8 +56,20 @@ struct Answer {
 std::string as_text(const Answer& answer, const cli::Screen& screen = {});
 // Writes one line of JSON with the result of every group; it can be very long.
 void write_json(const Answer& answer, std::ostream& out);
-boost::json::object group_json(const GroupOutcome& affected, const Names& names);
 // HTML that needs no other file and no script.
 std::string as_page(const Answer& answer);
+
+// These parts of the JSON also occur in the output of `--rolling` or `explain group`.
+boost::json::object group_json(const GroupOutcome& affected, const Names& names);
+boost::json::object loss_json(const Case& one);
+boost::json::array kinds_json(const std::vector<CaseKind>& kinds);
+boost::json::object requirement_json(const Requirement& requirement, bool is_met);
+
+template <typename Items, typename Convert>
+boost::json::array array_of(const Items& items, Convert convert) {
+  boost::json::array all;
+  for (const auto& item : items) all.emplace_back(convert(item));
+  return all;
+}
 
 }  // namespace failsim::whatif

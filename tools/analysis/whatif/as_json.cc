@@ -1,6 +1,7 @@
 #include <ostream>
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
 
 #include "tools/analysis/whatif/answer.h"
 #include "tools/analysis/whatif/phrases.h"
@@ -35,25 +36,14 @@ json::object json_of(const Outcome& outcome, const Names& names) {
           {"groups", std::move(groups)}};
 }
 
-json::array json_of(const std::vector<Case>& cases) {
-  json::array all;
-  for (const Case& one : cases) {
-    all.push_back({{"kind", name(one.kind)}, {"of", json::array(one.of.begin(), one.of.end())}});
-  }
-  return all;
+json::object remedy_json(const Remedy& remedy) {
+  return {{"change", remedy.change}, {"text", remedy.sentence}};
 }
 
-json::array json_of(const Scope& scope) {
-  json::array kinds;
-  for (const CaseKind kind : scope.kinds) kinds.emplace_back(name(kind));
-  return kinds;
-}
-
-json::array json_of(const std::vector<Remedy>& remedies) {
-  json::array changes;
-  for (const Remedy& remedy : remedies)
-    changes.push_back({{"change", remedy.change}, {"text", remedy.sentence}});
-  return changes;
+json::object choice_json(const Choice& choice) {
+  return {{"means", name(choice.means())},
+          {"changes", array_of(choice.remedies, remedy_json)},
+          {"minimal", choice.is_minimal}};
 }
 
 json::object conclusions_json(const Answer& answer) {
@@ -61,33 +51,23 @@ json::object conclusions_json(const Answer& answer) {
                       {"changes", json::array(answer.changes.begin(), answer.changes.end())},
                       {"warnings", json::array(answer.warnings.begin(), answer.warnings.end())}};
   add_assumptions(answer.assumptions, all);
-  const std::vector<std::string>& impairments = answer.latest().impairments;
-  all["impairments"] = json::array(impairments.begin(), impairments.end());
+  all["impairments"] = json::value_from(answer.latest().impairments);
   all["all_checked_after_balancing"] = !answer.latest().has_unchecked_cases;
-  if (answer.requirement) {
-    all["requirement"] = {{"kinds", json_of(answer.requirement->scope)},
-                          {"met", answer.requirement->is_met()},
-                          {"failed", json_of(answer.requirement->failed)}};
-  }
+  if (answer.requirement)
+    all["requirement"] = requirement_json(*answer.requirement, answer.requirement->is_met());
   if (answer.advice) {
     const auto& [scope, advice] = *answer.advice;
-    json::array choices;
-    for (const Choice& choice : advice.choices) {
-      choices.push_back({{"means", name(choice.means())},
-                         {"changes", json_of(choice.remedies)},
-                         {"minimal", choice.is_minimal}});
-    }
     const Choice cheapest = advice.choices.empty() ? Choice() : advice.choices.front();
-    all["advice"] = {{"kinds", json_of(scope)},
-                     {"changes", json_of(cheapest.remedies)},
-                     {"choices", std::move(choices)},
+    all["advice"] = {{"kinds", kinds_json(scope.kinds)},
+                     {"changes", array_of(cheapest.remedies, remedy_json)},
+                     {"choices", array_of(advice.choices, choice_json)},
                      {"sufficient", !advice.is_abandoned && advice.unsolved.empty()},
                      {"minimal", cheapest.is_minimal},
-                     {"unsolved", json_of(advice.unsolved)}};
+                     {"unsolved", array_of(advice.unsolved, loss_json)}};
   }
   if (answer.headroom) {
     const auto& [scope, headroom] = *answer.headroom;
-    all["headroom"] = {{"kinds", json_of(scope)},
+    all["headroom"] = {{"kinds", kinds_json(scope.kinds)},
                        {"vm_bytes", headroom.vm_bytes},
                        {"vms", headroom.survived},
                        {"vms_without_failure", headroom.fitting},
@@ -97,6 +77,20 @@ json::object conclusions_json(const Answer& answer) {
 }
 
 }  // namespace
+
+json::object loss_json(const Case& one) {
+  return {{"kind", name(one.kind)}, {"of", json::value_from(one.of)}};
+}
+
+json::array kinds_json(const std::vector<CaseKind>& kinds) {
+  return array_of(kinds, [](CaseKind kind) { return name(kind); });
+}
+
+json::object requirement_json(const Requirement& requirement, bool is_met) {
+  return {{"kinds", kinds_json(requirement.scope.kinds)},
+          {"met", is_met},
+          {"failed", array_of(requirement.failed, loss_json)}};
+}
 
 json::object group_json(const GroupOutcome& affected, const Names& names) {
   const bool has_arrived =

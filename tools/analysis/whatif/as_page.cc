@@ -32,9 +32,7 @@ std::vector<NodeId> nodes_by_name(const Names& names) {
   std::vector<NodeId> nodes;
   nodes.reserve(names.nodes.size());
   for (const auto& [id, node] : names.nodes) nodes.push_back(id);
-  std::sort(nodes.begin(), nodes.end(), [&names](NodeId one, NodeId other) {
-    return is_before(names.nodes.at(one), names.nodes.at(other));
-  });
+  std::ranges::sort(nodes, is_before, [&names](NodeId id) { return names.nodes.at(id); });
   return nodes;
 }
 
@@ -97,7 +95,7 @@ std::string details_of(const Outcome& outcome, const Names& names) {
   const std::string summary =
       html_of(title_of(outcome.of)) + ": " + element("b", html_of(result_of(outcome)) + lack);
   return element("details",
-                 element("summary", summary) + html_table(group_headings(), rows) +
+                 element("summary", summary) + html_table(kGroupHeadings, rows) +
                      (more == 0 ? "" : element("p", "And " + std::to_string(more) + " more.")),
                  "card " + std::string(style_of(outcome)));
 }
@@ -121,7 +119,7 @@ std::string section_of(const Prediction& prediction, CaseKind kind) {
     rows += html_row(cells_of(*one), "td", style_of(*one));
     if (!one->groups.empty()) details += details_of(*one, prediction.names);
   }
-  return html + html_table(outcome_headings(), rows) + details;
+  return html + html_table(kOutcomeHeadings, rows) + details;
 }
 
 std::string change_section(const Answer& answer, const Prediction& changed) {
@@ -129,7 +127,7 @@ std::string change_section(const Answer& answer, const Prediction& changed) {
   for (const Cells& row : differences_of(answer.as_it_is, changed)) rows += html_row(row, "td");
   return element("h2", "With " + html_of(changes_of(answer.changes))) + cards_of(changed) +
          (rows.empty() ? element("p", "The change makes no difference in any case.")
-                       : html_table(difference_headings(), rows));
+                       : html_table(kDifferenceHeadings, rows));
 }
 
 std::string conclusions_html(const Answer& answer) {

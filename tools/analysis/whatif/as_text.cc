@@ -15,6 +15,7 @@ constexpr std::size_t kMostReasonLines = 12;
 constexpr std::size_t kMostDifferenceLines = 40;
 constexpr std::size_t kMostAdviceLines = 40;
 
+// Only the worst pairs are listed, because 64 nodes have 2,016 of them.
 std::string case_lines(const Prediction& prediction, const cli::Screen& screen) {
   std::vector<const Outcome*> pairs;
   for (const Outcome& one : prediction.outcomes) {
@@ -28,7 +29,7 @@ std::string case_lines(const Prediction& prediction, const cli::Screen& screen) 
     const bool is_shown = std::find(pairs.begin(), pairs.end(), &one) != pairs.end();
     if (is_shown || !is_numerous(one.of.kind)) rows.push_back(cells_of(one));
   }
-  return text_table(outcome_headings(), rows, screen) +
+  return text_table(kOutcomeHeadings, rows, screen) +
          (left_out == 0 ? ""
                         : "... and " + history::counted(left_out, "more pair") + ", none worse\n");
 }
@@ -63,8 +64,8 @@ std::string one_case(const Prediction& prediction, const cli::Screen& screen) {
   rows.reserve(outcome.groups.size());
   for (const GroupOutcome& affected : outcome.groups)
     rows.push_back(cells_of(affected, prediction.names));
-  return text_table(outcome_headings(), {cells_of(outcome)}, screen) +
-         (rows.empty() ? "" : text_table(group_headings(), rows, {})) +
+  return text_table(kOutcomeHeadings, {cells_of(outcome)}, screen) +
+         (rows.empty() ? "" : text_table(kGroupHeadings, rows, {})) +
          (outcome.after_balancing ? reason_lines(prediction) : "");
 }
 
@@ -121,7 +122,7 @@ std::string comparison(const Answer& answer, const Prediction& changed, const cl
   std::vector<Cells> rows = differences_of(answer.as_it_is, changed);
   if (rows.empty()) return text + "\nThe change makes no difference in any case.\n";
   const std::string more = cut_rows(rows, kMostDifferenceLines, "more case");
-  return text + text_table(difference_headings(), rows, {}) + more;
+  return text + text_table(kDifferenceHeadings, rows, {}) + more;
 }
 
 std::string verdict_lines(const Answer& answer, const cli::Screen& screen) {

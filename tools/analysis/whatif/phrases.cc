@@ -350,10 +350,6 @@ std::vector<std::string> limits_of(const Advice& advice) {
   return limits;
 }
 
-Cells outcome_headings() {
-  return {"If", "Votes left", "Moved", "Takes", "Spare memory", "Then"};
-}
-
 Cells cells_of(const Outcome& outcome) {
   const bool stands_still = !outcome.has_quorum && outcome.of.kind != CaseKind::kDrain;
   return {title_of(outcome.of),
@@ -362,10 +358,6 @@ Cells cells_of(const Outcome& outcome) {
           about(outcome.recovery),
           stands_still ? "-" : show_size(outcome.spare_bytes),
           result_of(outcome)};
-}
-
-Cells group_headings() {
-  return {"Group", "Fate", "From", "To", "After", "Why"};
 }
 
 Cells cells_of(const GroupOutcome& affected, const Names& names) {
@@ -387,10 +379,6 @@ bool differ(const Outcome& one, const Outcome& other) {
   return result_of(one) != result_of(other) || about(one.recovery) != about(other.recovery) ||
          !std::equal(one.groups.begin(), one.groups.end(), other.groups.begin(), other.groups.end(),
                      is_same);
-}
-
-Cells difference_headings() {
-  return {"If", "As it is", "With the change", "Difference"};
 }
 
 std::vector<Cells> differences_of(const Prediction& before, const Prediction& after) {

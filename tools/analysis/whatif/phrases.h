@@ -58,15 +58,16 @@ std::string sentence_of(const Scope& scope, const Headroom& headroom);
 // Returns what the remedies do not achieve.
 std::vector<std::string> limits_of(const Advice& advice);
 
-Cells outcome_headings();
+inline const Cells kOutcomeHeadings = {"If",    "Votes left",   "Moved",
+                                       "Takes", "Spare memory", "Then"};
 Cells cells_of(const Outcome& outcome);
-Cells group_headings();
+inline const Cells kGroupHeadings = {"Group", "Fate", "From", "To", "After", "Why"};
 Cells cells_of(const GroupOutcome& affected, const Names& names);
 
 // Returns true if the outcomes differ in a way that users notice. Spare memory is ignored.
 bool differ(const Outcome& one, const Outcome& other);
 // The table of the cases whose outcomes differ, one row for each case.
-Cells difference_headings();
+inline const Cells kDifferenceHeadings = {"If", "As it is", "With the change", "Difference"};
 std::vector<Cells> differences_of(const Prediction& before, const Prediction& after);
 
 }  // namespace failsim::whatif

@@ -32,7 +32,6 @@ std::string tally_lines(const std::vector<Tally>& tallies) {
   return text;
 }
 
-// Of many pairs only the worst: there are 2,016 of 64 nodes.
 std::string warning_lines(const std::vector<std::string>& warnings) {
   constexpr std::size_t kMostWarningLines = 20;
   std::vector<Cells> rows;

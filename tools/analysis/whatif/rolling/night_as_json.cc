@@ -1,7 +1,7 @@
-#include <functional>
 #include <ostream>
 
 #include <boost/json/serialize.hpp>
+#include <boost/json/value_from.hpp>
 
 #include "tools/analysis/whatif/rolling/night_answer.h"
 #include "tools/analysis/whatif/rolling/night_phrases.h"
@@ -10,27 +10,8 @@
 namespace failsim::whatif {
 namespace {
 
-template <typename Items, typename Convert>
-boost::json::array array_of(const Items& items, Convert convert) {
-  boost::json::array all;
-  for (const auto& item : items) all.emplace_back(convert(item));
-  return all;
-}
-
-boost::json::array array_of(const std::vector<std::string>& texts) {
-  return array_of(texts, std::identity());
-}
-
-boost::json::array array_of(const std::vector<CaseKind>& kinds) {
-  return array_of(kinds, [](CaseKind kind) { return name(kind); });
-}
-
 boost::json::object blocked_group_json(const GroupOutcome& one) {
   return {{"name", one.group}, {"rule", one.rule}, {"reason", one.reason}};
-}
-
-boost::json::object loss_json(const Case& one) {
-  return {{"kind", name(one.kind)}, {"of", array_of(one.of)}};
 }
 
 boost::json::object phase_json(const NightPhase& one) {
@@ -82,8 +63,8 @@ boost::json::object night_json(const Night& night) {
           {"nodes", array_of(night.patches, patch_json)},
           {"interruptions", array_of(night.interruptions, interruption_json)},
           {"exposures", array_of(night.exposures, exposure_json)},
-          {"displaced", array_of(night.displaced)},
-          {"crowded", array_of(night.crowded)}};
+          {"displaced", boost::json::value_from(night.displaced)},
+          {"crowded", boost::json::value_from(night.crowded)}};
 }
 
 }  // namespace
@@ -91,15 +72,12 @@ boost::json::object night_json(const Night& night) {
 void write_json(const NightAnswer& answer, std::ostream& out) {
   boost::json::object all = {{"cluster", answer.night.end_state.cluster().name()},
                              {"passed", answer.has_passed()},
-                             {"changes", array_of(answer.changes)},
-                             {"warnings", array_of(answer.warnings)},
-                             {"kinds", array_of(answer.kinds)}};
+                             {"changes", boost::json::value_from(answer.changes)},
+                             {"warnings", boost::json::value_from(answer.warnings)},
+                             {"kinds", kinds_json(answer.kinds)}};
   add_assumptions(answer.assumptions, all);
-  if (answer.requirement) {
-    all["requirement"] = {{"kinds", array_of(answer.requirement->scope.kinds)},
-                          {"met", answer.has_passed()},
-                          {"failed", array_of(answer.requirement->failed, loss_json)}};
-  }
+  if (answer.requirement)
+    all["requirement"] = requirement_json(*answer.requirement, answer.has_passed());
   all["rolling"] = night_json(answer.night);
   if (answer.without_changes) all["rolling_without_changes"] = night_json(*answer.without_changes);
   out << boost::json::serialize(all) << "\n" << std::flush;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "cluster/request/words.h"
+#include "tools/base/readable.h"
 #include "tools/check/wording.h"
 
 namespace failsim::whatif {
@@ -12,13 +13,6 @@ namespace {
 
 std::string length_in_words(Duration time) {
   return time < kSecond ? "under 1 s" : about(time);
-}
-
-std::string first_few(const std::vector<std::string>& names, std::size_t most) {
-  std::vector<std::string_view> first(names.begin(), names.end());
-  if (first.size() <= most) return list_of(first);
-  first.resize(most);
-  return list_of(first) + " and " + std::to_string(names.size() - most) + " more";
 }
 
 // Returns what is lost, such as "HV02, network LAN".
@@ -30,7 +24,7 @@ std::string losses_in(const std::vector<const Exposure*>& exposures) {
     losses.insert(
         title.substr(0, title.rfind(title.ends_with(" is lost") ? " is lost" : " are lost")));
   }
-  return first_few({losses.begin(), losses.end()}, kNamed);
+  return cli::first_names({losses.begin(), losses.end()}, kNamed);
 }
 
 std::string worst_in(const RiskWindow& window) {
@@ -44,7 +38,7 @@ std::string worst_in(const RiskWindow& window) {
     rules.insert(one.rule);
   }
   return std::to_string(groups.size()) + " down (" + list_of({rules.begin(), rules.end()}) +
-         "): " + first_few(groups, 3);
+         "): " + cli::first_names(groups, 3);
 }
 
 std::string length_in_words(const Interruption& one) {
@@ -185,7 +179,7 @@ std::vector<std::string> remarks_on(const NightAnswer& answer) {
     remarks.emplace_back("Nodes that are Down or paused are not patched.");
   if (!night.failure && !night.displaced.empty()) {
     remarks.push_back("These groups end on another node than they began on: " +
-                      first_few(night.displaced, 5) + ".");
+                      cli::first_names(night.displaced, 5) + ".");
   }
   for (std::size_t i = 0; !night.failure && i < std::min<std::size_t>(night.crowded.size(), 5); ++i)
     remarks.push_back(night.crowded[i]);
