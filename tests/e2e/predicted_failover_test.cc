@@ -36,7 +36,7 @@ TEST_P(PredictedFailover, HappensOnRealProcesses) {
   const whatif::Case loss =
       whatif::cases_of(file.state, file.names, whatif::CaseKind::kNode).at(seed % shape.nodes);
   const whatif::Outcome outcome =
-      whatif::look_ahead(file.state, file.names, {loss}).outcomes.front();
+      whatif::Forecast(file.state, file.names).prediction({loss}).outcomes.front();
 
   const std::string path = (base_ / "random.yaml").string();
   std::ofstream(path) << text;

@@ -24,7 +24,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   require(read_cluster_file(to_cluster_file(file.state, file.names)).problems.empty());
   for (const CaseKind kind : {CaseKind::kNode, CaseKind::kDrain}) {
     const Case first = cases_of(file.state, file.names, kind).front();
-    require(look_ahead(file.state, file.names, {first}).outcomes.front().votes > 0);
+    require(Forecast(file.state, file.names).prediction({first}).outcomes.front().votes > 0);
   }
   return 0;
 }

@@ -120,9 +120,4 @@ class Forecast {
   Names names_;
 };
 
-inline Prediction look_ahead(const ClusterState& state, const Names& names,
-                             const std::vector<Case>& cases) {
-  return Forecast(state, names).prediction(cases);
-}
-
 }  // namespace failsim::whatif

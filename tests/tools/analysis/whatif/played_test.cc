@@ -23,7 +23,7 @@ TEST(Whatif, ForetellsWhatDrawnClustersDoInVirtualTime) {
       const std::vector<Case> cases = cases_of(file.state, file.names, kind);
       if (cases.empty()) continue;
       const Case& one = cases[Random(seed).below(cases.size())];
-      const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+      const Outcome outcome = Forecast(file.state, file.names).prediction({one}).outcomes.front();
       verdicts.insert(verdict_of(outcome));
       EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
                                     SimulatedCluster(file, seed).play(one).places),
@@ -42,7 +42,7 @@ TEST(Whatif, FollowsVmsWhoseFilesHaveOtherNames) {
       "  db: {owner: A, memory: 1GiB, file-name: web}\n"
       "  web: {owner: A, memory: 1GiB, file-name: db}");
   const Case one = cases_of(file.state, file.names, CaseKind::kNode).front();
-  const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+  const Outcome outcome = Forecast(file.state, file.names).prediction({one}).outcomes.front();
   EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
                                 SimulatedCluster(file, 1).play(one).places),
             "");
@@ -57,7 +57,7 @@ TEST_P(LargeCluster, PlacesEveryVmAsPredicted) {
   const std::vector<Case> cases =
       cases_of(file.state, file.names, seed % 2 == 0 ? CaseKind::kNode : CaseKind::kPair);
   const Case& one = cases[Random(seed).below(cases.size())];
-  const Outcome outcome = look_ahead(file.state, file.names, {one}).outcomes.front();
+  const Outcome outcome = Forecast(file.state, file.names).prediction({one}).outcomes.front();
   EXPECT_EQ(first_misprediction(places_predicted(file.state, outcome),
                                 SimulatedCluster(file, seed).play(one).places),
             "")
