@@ -10,6 +10,7 @@
 #include "tools/analysis/sweep/program/answers.h"
 #include "tools/analysis/sweep/program/script_worker.h"
 #include "tools/analysis/sweep/program/supervision.h"
+#include "tools/base/draft.h"
 #include "tools/base/errors.h"
 
 namespace failsim::cli::sweep {
@@ -178,13 +179,8 @@ void check_script(const Options& options) {
   check_script_file(options.script->file);
   const fs::path folder = fs::temp_directory_path() / ("failsim-script-" + random_hex(8));
   make_directories(folder);
-  try {
-    const ScriptWorker trial(options, folder, false);
-  } catch (...) {
-    fs::remove_all(folder);
-    throw;
-  }
-  fs::remove_all(folder);
+  const DraftGuard remover(folder);
+  const ScriptWorker trial(options, folder, false);
 }
 
 std::unique_ptr<Program> make_script_program(const Options& options,
