@@ -7,16 +7,25 @@
 namespace failsim {
 namespace {
 
-std::vector<ResourceView> with_states(std::initializer_list<pb::ResourceState> states) {
-  std::vector<ResourceView> views;
-  for (const pb::ResourceState state : states) views.push_back({"", "", "", state, {}});
-  return views;
+GroupState state_of_group_with(std::initializer_list<pb::ResourceState> states) {
+  ClusterState cluster;
+  pb::Vm group;
+  group.set_name("files");
+  group.set_only_group(true);
+  cluster.put(group);
+  int number = 0;
+  for (const pb::ResourceState state : states) {
+    pb::Resource resource;
+    resource.set_name(std::to_string(++number));
+    resource.set_group(group.name());
+    resource.set_state(state);
+    cluster.put(resource);
+  }
+  return group_state(cluster, group);
 }
 
 TEST(GroupStates, AreThoseOfTheDocuments) {
-  const auto state = [](std::initializer_list<pb::ResourceState> states) {
-    return state_of(with_states(states));
-  };
+  const auto state = state_of_group_with;
   EXPECT_EQ(state({}), GroupState::kOffline);
   EXPECT_EQ(state({pb::RESOURCE_ONLINE, pb::RESOURCE_ONLINE}), GroupState::kOnline);
   EXPECT_EQ(state({pb::RESOURCE_OFFLINE, pb::RESOURCE_OFFLINE}), GroupState::kOffline);
