@@ -32,6 +32,7 @@ class Sender {
   }
   TaskId job() const { return order_.job; }
   std::uint32_t rounds() const { return policy_.rounds(); }
+  std::uint64_t bytes_sent() const { return model_.sent_bytes(); }
   // Returns null except in post-copy, after the release.
   PageServer* server() { return server_ ? &*server_ : nullptr; }
   // Fills in the fields that describe the transfer.
