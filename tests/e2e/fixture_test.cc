@@ -2,6 +2,8 @@
 // seed, a reset, scripted answers, and what remote clients have missed.
 #include <chrono>
 
+#include <boost/algorithm/string/case_conv.hpp>
+
 #include "cluster/apply/apply.h"
 #include "tests/e2e/running_cluster.h"
 #include "tools/backend/birth.h"
@@ -63,6 +65,12 @@ TEST_F(AsFixture, TopShowsADeadNodeBeforeTheClusterHasNoticed) {
   object("node kill node-3");
   const std::string screen = run_text("top").out;
   EXPECT_NE(screen.find("! Node node-3 is Down."), std::string::npos) << screen;
+  EXPECT_NE(screen.find("has quorum (2 of 3 votes)"), std::string::npos) << screen;
+  object("node kill node-2");
+  for (const char* command : {"top", "status"}) {
+    const std::string text = boost::algorithm::to_lower_copy(run_text(command).out);
+    EXPECT_NE(text.find("has no quorum"), std::string::npos) << text;
+  }
 }
 
 TEST_F(AsFixture, OneCommandActsOnMoreVmsThanTheClusterKeepsTasks) {

@@ -30,6 +30,17 @@ bool has_quorum(const json::object& snapshot) {
   return flag_in(object_in(object_in(snapshot, "cluster"), "quorum"), "quorum");
 }
 
+void take_vote_away(json::object& quorum, const std::string& node) {
+  for (json::value& seat : quorum.at("nodes").as_array()) {
+    if (plain(seat.at("name")) != node || !flag_in(seat.as_object(), "is_present")) continue;
+    seat.at("is_present") = false;
+    quorum.at("votes_present") =
+        number_in(quorum, "votes_present") - number_in(seat.as_object(), "votes");
+  }
+  if (number_in(quorum, "votes_present") < number_in(quorum, "votes_needed"))
+    quorum.at("quorum") = false;
+}
+
 // The cluster notices a dead node only by its missed heartbeats, but this machine knows at once.
 json::object with_dead_nodes(const ClusterDirectory& directory, json::object snapshot) {
   json::object& problems = snapshot.at("problems").as_object();
@@ -41,6 +52,7 @@ json::object with_dead_nodes(const ClusterDirectory& directory, json::object sna
     annotate_nodes(directory, true, known);
     if (enum_name_in(known.at(0).as_object(), "state") != "Down") continue;
     row.at("state") = known.at(0).at("state");
+    take_vote_away(snapshot.at("cluster").at("quorum").as_object(), name);
     const auto explains = [&name](const json::key_value_pair& one) {
       return plain(one.value().at("object")) == "node/" + name &&
              one.value().at("severity") == "critical";
