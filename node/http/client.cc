@@ -1,12 +1,14 @@
 #include "node/http/client.h"
 
 #include <memory>
+#include <optional>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http.hpp>
+#include <poll.h>
 
 #include "cluster/base/units.h"
 #include "node/guard/handshake.h"
@@ -25,15 +27,20 @@ constexpr std::uint64_t kMaximumAnswer = std::uint64_t{256} << 20;
 // operations only.
 class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  Exchange(asio::io_context& context, const HttpCall& request, std::function<void(HttpAnswer)> done)
-      : stream_(context), secret_(request.secret), done_(std::move(done)) {
+  // A stream that is open has had its handshake. It stays open only if `keeps_alive` is set.
+  Exchange(beast::tcp_stream stream, const HttpCall& request, bool keeps_alive,
+           std::function<void(HttpAnswer)> done)
+      : stream_(std::move(stream)),
+        is_connected_(stream_.socket().is_open()),
+        secret_(request.secret),
+        done_(std::move(done)) {
     message_.method_string(request.method);
     message_.target(request.target);
     message_.version(11);
     message_.set(http::field::host, request.address + ":" + std::to_string(request.port));
     message_.set(http::field::user_agent, request.user_agent);
     if (!request.origin.empty()) message_.set("Request-Origin", request.origin);
-    message_.keep_alive(false);
+    message_.keep_alive(keeps_alive);
     if (!request.request_id.empty()) message_.set("Request-Id", request.request_id);
     if (!request.body.empty()) message_.set(http::field::content_type, "application/json");
     if (request.is_virtual) {
@@ -45,13 +52,20 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     parser_.body_limit(kMaximumAnswer);
     endpoint_ = {asio::ip::make_address(request.address), request.port};
     if (request.socket >= 0) stream_.socket().assign(endpoint_.protocol(), request.socket);
-    if (!request.is_in_lockstep) stream_.expires_after(request.timeout);
+    request.is_in_lockstep ? stream_.expires_never() : stream_.expires_after(request.timeout);
   }
 
   void begin() {
+    if (is_connected_) return met({});
     stream_.async_connect(endpoint_, std::bind_front(&Exchange::connected, shared_from_this()));
   }
   void close() { stream_.close(); }
+
+  // Returns the stream after the exchange. It is closed unless it can take another request.
+  beast::tcp_stream release() {
+    if (answer_.transport != Transport::kAnswered || !parser_.keep_alive()) close();
+    return std::move(stream_);
+  }
 
  private:
   void connected(beast::error_code error) {
@@ -97,6 +111,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   }
 
   beast::tcp_stream stream_;
+  const bool is_connected_;
   const Secret secret_;
   const std::function<void(HttpAnswer)> done_;
   asio::ip::tcp::endpoint endpoint_;
@@ -106,11 +121,42 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   HttpAnswer answer_;
 };
 
+// A server sends nothing between responses, so a readable socket has been closed by it.
+bool is_idle_connection_to(asio::ip::tcp::socket& socket, const HttpCall& request) {
+  beast::error_code error;
+  const asio::ip::tcp::endpoint peer = socket.remote_endpoint(error);
+  pollfd readable{socket.native_handle(), POLLIN, 0};
+  return !error && peer.address() == asio::ip::make_address(request.address) &&
+         peer.port() == request.port && ::poll(&readable, 1, 0) == 0;
+}
+
 }  // namespace
+
+struct HttpConnection::Parts {
+  asio::io_context context;
+  std::optional<beast::tcp_stream> stream{context};
+};
+
+HttpConnection::HttpConnection() : parts_(std::make_unique<Parts>()) {}
+HttpConnection::~HttpConnection() = default;
+
+HttpAnswer HttpConnection::call(const HttpCall& request) {
+  auto& [context, stream] = *parts_;
+  if (!is_idle_connection_to(stream->socket(), request)) stream->close();
+  HttpAnswer answer;
+  const auto exchange = std::make_shared<Exchange>(
+      std::move(*stream), request, true, [&answer](HttpAnswer got) { answer = std::move(got); });
+  exchange->begin();
+  context.restart();
+  context.run();
+  stream.emplace(exchange->release());
+  return answer;
+}
 
 std::function<void()> begin_call(asio::io_context& context, const HttpCall& request,
                                  std::function<void(HttpAnswer)> done) {
-  const auto begun = std::make_shared<Exchange>(context, request, std::move(done));
+  const auto begun =
+      std::make_shared<Exchange>(beast::tcp_stream(context), request, false, std::move(done));
   begun->begin();
   return [weak = std::weak_ptr(begun)] {
     if (const auto under_way = weak.lock()) under_way->close();

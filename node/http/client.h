@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "node/guard/secret.h"
@@ -51,5 +52,19 @@ struct HttpAnswer {
 // connection.
 std::function<void()> begin_call(boost::asio::io_context& context, const HttpCall& request,
                                  std::function<void(HttpAnswer)> done);
+
+// Makes blocking calls one after the other. Consecutive calls to the same address share one
+// connection, which saves most of the cost of a small request. It is for one thread.
+class HttpConnection {
+ public:
+  HttpConnection();
+  ~HttpConnection();
+
+  HttpAnswer call(const HttpCall& request);
+
+ private:
+  struct Parts;
+  std::unique_ptr<Parts> parts_;
+};
 
 }  // namespace failsim::node

@@ -135,9 +135,12 @@ std::vector<std::string> checked_targets(Context& context, const std::string& ve
       is_selection ? selected_objects(context, verb, arguments, name) : arguments.all(name);
   if (names.size() <= 1) return names;
   const Arguments others = arguments.with(name, "");  // Each copy is without the many names.
-  for (const std::string& one : names) {
-    if (request::find_form(verb) != nullptr) request_typed(context, verb, others.with(name, one));
-    if (!is_selection) check_exists(context, verb, one);
+  if (request::find_form(verb) != nullptr) {
+    for (const std::string& one : names) request_typed(context, verb, others.with(name, one));
+  }
+  const auto connection = context.client().keep_connection();
+  if (!is_selection) {
+    for (const std::string& one : names) check_exists(context, verb, one);
   }
   if (verb == "vm create" && context.options().request_id.empty()) check_new_vms(context, names);
   if (verb == "migrate" && !arguments.text("--to").empty() && !arguments.flag("--check")) {

@@ -162,6 +162,7 @@ int for_each_of(Context& context, const std::string& verb, const Arguments& argu
                 const std::string& name, const std::function<Finish(const Arguments&)>& begin) {
   const std::vector<std::string> values = checked_targets(context, verb, arguments, name);
   if (values.size() == 1) return begin(arguments.with(name, values.front()))();
+  const auto connection = context.client().keep_connection();
   int status = 0;
   const auto attempt = [&](const std::function<int()>& act) {
     int exit = 0;

@@ -138,12 +138,18 @@ HttpAnswer Client::ask(std::uint32_t node, const std::string& method, const std:
   return send(request);
 }
 
-HttpAnswer Client::send(HttpRequest& request) {
+std::shared_ptr<node::HttpConnection> Client::keep_connection() {
+  auto connection = std::make_shared<node::HttpConnection>();
+  connection_ = connection;
+  return connection;
+}
+
+HttpAnswer Client::send(HttpRequest& request, node::HttpConnection* connection) {
   request.user_agent = user_agent_;
   request.is_virtual = description_.is_virtual;
   request.is_in_lockstep = clock_.is_in_lockstep();
   const ClusterClock::TimePoint began = clock_.now();
-  HttpAnswer answer = exchange(request);
+  HttpAnswer answer = connection != nullptr ? exchange(request, *connection) : exchange(request);
   clock_.has_waited(began, answer.virtual_time);
   return answer;
 }
@@ -212,7 +218,7 @@ void Client::ask_every_node(HttpRequest& request, Round& round) {
     request.address = description_.node_address(node);
     const milliseconds most = round.pending ? kSecondOpinion : kAttemptLimit + round.wait;
     request.timeout = std::max(milliseconds(1), std::min(most, left));
-    const HttpAnswer answer = send(request);
+    const HttpAnswer answer = send(request, connection_.lock().get());
     if (answer.transport == Transport::kRefused) continue;
     round.any_connected = true;
     if (answer.transport != Transport::kAnswered || answer.status == 408) {

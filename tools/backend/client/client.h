@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -51,6 +52,10 @@ class Client {
   // Asks this node first from now on.
   void prefer(std::uint32_t node) { preferred_ = node; }
 
+  // Until the result is destroyed, get(), poll() and write() keep their connection open. A program
+  // that is started meanwhile would inherit it.
+  [[nodiscard]] std::shared_ptr<node::HttpConnection> keep_connection();
+
   ClusterClock& clock() { return clock_; }
   Milliseconds limit() const { return limit_; }
   const ClusterDescription& description() const { return description_; }
@@ -59,7 +64,7 @@ class Client {
  private:
   struct Round;
 
-  HttpAnswer send(HttpRequest& request);
+  HttpAnswer send(HttpRequest& request, node::HttpConnection* connection = nullptr);
   json::value call(HttpRequest request, Milliseconds wait);
   std::vector<std::uint32_t> nodes_to_ask() const;
   void ask_every_node(HttpRequest& request, Round& round);
@@ -70,6 +75,7 @@ class Client {
   ClusterClock clock_;
   Milliseconds limit_;
   std::string user_agent_ = thread_user_agent();  // Other threads may use the client.
+  std::weak_ptr<node::HttpConnection> connection_;
   std::string client_id_;
   std::uint64_t sequence_ = 0;
   std::uint32_t preferred_ = 1;  // the node that answered last

@@ -74,6 +74,10 @@ HttpAnswer exchange(const HttpRequest& request) {
   return answer;
 }
 
+HttpAnswer exchange(const HttpRequest& request, node::HttpConnection& connection) {
+  return connection.call(with_sender(request, own_user_agent()));
+}
+
 // The control endpoint passes requests on with this function. Its process may be a fork of a sweep,
 // whose User-Agent would exempt them from interception.
 std::function<void()> begin_exchange(boost::asio::io_context& context, const HttpRequest& request,

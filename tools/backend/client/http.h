@@ -13,6 +13,8 @@ using node::HttpAnswer;
 using node::Transport;
 
 HttpAnswer exchange(const HttpRequest& request);
+// The same on a connection that stays open.
+HttpAnswer exchange(const HttpRequest& request, node::HttpConnection& connection);
 // The same without blocking, like node::begin_call().
 std::function<void()> begin_exchange(boost::asio::io_context& context, const HttpRequest& request,
                                      std::function<void(HttpAnswer)> done);
