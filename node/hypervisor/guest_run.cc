@@ -27,6 +27,12 @@ Time next_grid(Time at, Duration grid) {
   return (at + grid - 1) / grid * grid;
 }
 
+// Guests that only count do so together, so that one sync of the volume serves many of them. The
+// interval grows with the number of guests on a node, and a few guests keep their exact times.
+Duration counting_grid(Duration count_interval) {
+  return std::clamp((count_interval - kGuestCountInterval) / 2, kShortestSleep, 25 * kMillisecond);
+}
+
 }  // namespace
 
 void Guest::run(Time now) {
@@ -145,9 +151,7 @@ void Guest::schedule(Time now) {
       Duration pause = append_outstanding_ ? kLookWhileWaiting : next_count_at_ - guest_time_;
       if (writes) pause = std::min(pause, model_->write_interval());
       const Duration rest = pause * 100 / (100 - Duration{throttle_percent()});
-      // Guests that do nothing but count do it together: so do the volume and its disk.
-      const Duration grid =
-          writes ? kShortestSleep : std::max(kShortestSleep, host_.count_interval() / 16);
+      const Duration grid = writes ? kShortestSleep : counting_grid(host_.count_interval());
       at = std::min(at, next_grid(std::max(last_ran_ + rest, now + kShortestSleep), grid));
     }
     at = std::max(at, std::min(rests_until_, retry_at_));

@@ -142,6 +142,7 @@ std::uint64_t VolumeClient::Link::submit(pb::VolumeRequest request, Callback cal
   entry.is_repeatable = !request.has_raise_recovery_epoch();
   entry.callback = std::move(callback);
   std::uint64_t token = 0;
+  bool is_woken = false;
   {
     const std::lock_guard lock(mutex_);
     if (is_stopping_) return 0;
@@ -154,9 +155,10 @@ std::uint64_t VolumeClient::Link::submit(pb::VolumeRequest request, Callback cal
       entry.frame = encode_volume_frame(request);
     }
     ++outstanding_;
+    is_woken = !submitted_.empty();
     submitted_.push_back(std::move(entry));
   }
-  wake();
+  if (!is_woken) wake();
   return token;
 }
 
@@ -303,7 +305,11 @@ bool VolumeClient::Link::send_some() {
     Unanswered& entry = unanswered_[next_];
     if (entry.fate == Fate::kToSend) {
       const std::string_view rest = std::string_view(entry.frame).substr(sent_bytes_);
-      const ssize_t n = ::send(socket_->get(), rest.data(), rest.size(), MSG_NOSIGNAL);
+      // Requests that wait together leave in one packet, so the volume syncs them together.
+      const bool has_more =
+          next_ + 1 < unanswered_.size() && unanswered_[next_ + 1].fate == Fate::kToSend;
+      const ssize_t n = ::send(socket_->get(), rest.data(), rest.size(),
+                               MSG_NOSIGNAL | (has_more ? MSG_MORE : 0));
       if (n < 0) return errno == EAGAIN || errno == EINTR;
       sent_bytes_ += static_cast<std::size_t>(n);
       if (sent_bytes_ < entry.frame.size()) continue;
