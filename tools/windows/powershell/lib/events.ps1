@@ -32,13 +32,16 @@ function Read-StartTime([hashtable] $Connection) {
     $known
 }
 
-# Of a start that is forgotten, the age of the oldest event.
+# Returns the uptime of a VM. If its start event has been discarded, that is the age of the oldest event.
 function Get-TimeRunning([object] $Machine) {
-    $known = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts {
+    $row = Get-Row $Machine
+    if ($row.power_state.name -notin 'Running', 'Paused') { return [timespan]::Zero }
+    $read = (Read-Table $Origins.GetOrCreateValue($Machine).Connection starts {
             param([hashtable] $connection)
-            @{ name = 'all'; known = Read-StartTime $connection }
-        }).all.known
-    $time = (Get-NodeTime $Machine -ForEvents) - [DateTimeOffset] ($known.Of[(Get-Row $Machine).name] ?? $known.Oldest)
+            $starts = Read-StartTime $connection
+            @{ name = 'all'; starts = $starts; ahead = (Get-NodeTime $Machine -ForEvents) - [DateTimeOffset]::Now }
+        }).all
+    $time = [DateTimeOffset]::Now + $read.ahead - [DateTimeOffset] ($read.starts.Of[$row.name] ?? $read.starts.Oldest)
     $time.Ticks -gt 0 ? $time : [timespan]::Zero
 }
 

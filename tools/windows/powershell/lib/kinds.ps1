@@ -155,9 +155,7 @@ Add-Kind $HyperV VirtualMachine 'virtual machine' {
             $row = Get-Row $this
             if ($row.assigned_memory_bytes) { $Heartbeats[$row.heartbeat.name] ?? $row.heartbeat.name }
         }
-        Uptime                  = {
-            "$($this.State)" -in 'Running', 'Paused' ? (Get-TimeRunning $this) : [timespan]::Zero
-        }
+        Uptime                  = { Get-TimeRunning $this }
         MemoryDemand            = { $this.MemoryAssigned }  # A guest uses all the memory that it has.
         IntegrationServicesVersion = { [version] (Get-Hardware $this).integration_version }
         VMIntegrationService    = { , [psobject[]] @(Get-Part $this VMIntegrationComponent) }

@@ -68,6 +68,18 @@ $Views = @{
 # Without the fraction of a second, a table of VMs can fit in 80 columns.
 $ColumnTexts = @{ 'CPUUsage(%)' = 'CPUUsage'; Uptime = 'Uptime -replace "\.\d+\z"' }
 
+# These columns show only the name of another object, which the row has. Creating that object would take most of the
+# time of a table.
+$NameColumns = @{ OwnerNode = 'owner_node'; OwnerGroup = 'group'; ResourceType = 'type' }
+
+# A column runs outside this module, and reaches it through the getter. A copy from a remote session has no getter.
+function Format-Column([string] $Column) {
+    $text = '$_.' + ($ColumnTexts[$Column] ?? $Column.Replace('(M)', ' / 1MB'))
+    if (-not $NameColumns[$Column]) { return $text }
+    "`$_ -isnot [Failsim.NamedObject] ? $text : (& `$_.PSObject.Properties['$Column'].GetterScript.Module " +
+        "Get-Row `$_).$($NameColumns[$Column])"
+}
+
 # A list has these properties after the columns.
 $ListedToo = @{
     "$HyperV.VirtualMachine"   = 'MemoryDemand', 'MemoryStatus', 'ReplicationState', 'Generation'
@@ -89,7 +101,7 @@ function Add-View([string] $Type, [string[]] $Columns) {
     foreach ($column in $Columns) {
         $label, $column = $column.Split('=')[0, -1]
         $null = $table.AddHeader('Left', 0, $label)
-        $null = $row.AddScriptBlockColumn('$_.' + ($ColumnTexts[$column] ?? $column.Replace('(M)', ' / 1MB')))
+        $null = $row.AddScriptBlockColumn((Format-Column $column))
     }
     $definition = [Management.Automation.ExtendedTypeDefinition]::new($Type)
     $definition.FormatViewDefinition.Add(
