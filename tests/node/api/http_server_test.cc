@@ -17,6 +17,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "node/http/client.h"
+
 namespace failsim::node {
 namespace {
 
@@ -114,6 +116,7 @@ class HttpServerTest : public testing::Test {
     auto opened =
         HttpServer::open(io_, config_, [this](const HttpRequest& request, Respond respond) {
           requests_.push_back(request);
+          if (request.target == "/silence") return respond(no_response());
           respond({200, "{\"target\":\"" + request.target + "\"}"});
         });
     ASSERT_TRUE(opened.ok()) << opened.error().message;
@@ -185,6 +188,22 @@ TEST_F(HttpServerTest, PipelinedRequestsAreAnsweredInOrder) {
   EXPECT_LT(client.received().find("/1"), client.received().find("/p"));
   EXPECT_LT(client.received().find("/p"), client.received().find("/3"));
   EXPECT_EQ(served().at(1).body, "{\"a\":1}");
+}
+
+TEST_F(HttpServerTest, OurClientKeepsItsConnectionUntilThatBreaks) {
+  start();
+  HttpConnection connection;
+  const auto call = [&](const char* target, const char* address = kAddress) {
+    return connection.call({"GET", address, port_, target, config_.secret, "", ""});
+  };
+  EXPECT_EQ(call("/1").body, R"({"target":"/1"})");
+  EXPECT_EQ(call("/2").body, R"({"target":"/2"})");
+  EXPECT_EQ(call("/silence").transport, Transport::kBroken);
+  EXPECT_EQ(call("/3").body, R"({"target":"/3"})");
+  EXPECT_EQ(call("/4", "127.86.5.2").transport, Transport::kRefused);
+  ASSERT_EQ(served().size(), 4U);
+  EXPECT_EQ(served()[0].connection, served()[2].connection);
+  EXPECT_NE(served()[2].connection, served()[3].connection);
 }
 
 TEST_F(HttpServerTest, ARequestMayComeByteByByte) {
