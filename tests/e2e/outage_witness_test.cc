@@ -2,6 +2,7 @@
 // it also compares the outages with the guest's journal. The simulation keeps no times in its
 // journal, so tests/tools/scenario/incident/trial_test.cc does that for the same cases.
 #include <cmath>
+#include <set>
 
 #include "cluster/fault/effect_traits.h"
 #include "storage/volume_files.h"
@@ -185,7 +186,19 @@ std::string name_of_kind(const testing::TestParamInfo<const fault::Kind*>& info)
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(EveryKind, OutageWitness, testing::ValuesIn(kinds_on(false)),
+// The quick run has the first kind of each place, and the deep run has the others.
+std::vector<const fault::Kind*> virtual_kinds(bool quick) {
+  std::set<fault::Place> places;
+  std::vector<const fault::Kind*> chosen;
+  for (const fault::Kind* kind : kinds_on(false)) {
+    if (places.insert(kind->place).second == quick) chosen.push_back(kind);
+  }
+  return chosen;
+}
+
+INSTANTIATE_TEST_SUITE_P(EachPlace, OutageWitness, testing::ValuesIn(virtual_kinds(true)),
+                         name_of_kind);
+INSTANTIATE_TEST_SUITE_P(DeepOtherKinds, OutageWitness, testing::ValuesIn(virtual_kinds(false)),
                          name_of_kind);
 INSTANTIATE_TEST_SUITE_P(DeepEveryKind, DeepOutageWitness, testing::ValuesIn(kinds_on(true)),
                          name_of_kind);
