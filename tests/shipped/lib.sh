@@ -103,6 +103,21 @@ expect_hardened() {
   done
 }
 
+# expect_demo_and_service_sweep FAILSIM RUNNER...: the demo passes, and a sweep finds where the example service loses
+# data. RUNNER runs a line of shell as an ordinary user. In this test's mount namespace, everybody may then open the
+# FUSE and TUN devices, as on a system with udev.
+expect_demo_and_service_sweep() {
+  local device copy
+  for device in /dev/fuse /dev/net/tun; do
+    copy=$work/${device##*/}
+    cp --archive "$device" "$copy"
+    chmod 666 "$copy"
+    mount --bind "$copy" "$device"
+  done
+  quietly shipped-demo "${@:2}" "$1 demo"
+  expect_output '^[0-9]+ runs: [0-9]+ passed, 0 failed' "${@:2}" "bash -s $1" <"$root/tools/dev/demo-service"
+}
+
 # expect_same_runs FAILSIM FAILSIM: twenty seeds must give the same trace hashes with both programs.
 expect_same_runs() {
   local seed program hashes
