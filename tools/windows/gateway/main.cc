@@ -45,7 +45,7 @@ int main(int argc, char** argv) {
   ::signal(SIGPIPE, SIG_IGN);
   ::umask(077);
   const auto serve = [&] { remote::serve({argv + 1, argv + argc}); };
-  const cli::Failure failure = cli::failure_in(serve).value();
-  cli::print_error(failure.error, false);
-  std::_Exit(failure.exit);  // threads may still run
+  const std::optional<cli::Failure> failure = cli::failure_in(serve);
+  if (failure) cli::print_error(failure->error, false);
+  std::_Exit(failure ? failure->exit : 0);  // threads may still run
 }
