@@ -75,7 +75,7 @@ std::string yaml_of(const Lines& steps, std::uint64_t seed = 7) {
 }
 
 // Records the session, checks that the replay agrees with it, and returns the recording.
-RecordedSession replayed(const Played& played, std::int64_t since = 0) {
+RecordedSession recorded_from(const Played& played, std::int64_t since = 0) {
   EXPECT_THAT(played.violations, IsEmpty());
   RecordedSession recorded = record_session(played.session, since).take();
   const std::string yaml = to_yaml(recorded.scenario);
@@ -88,7 +88,7 @@ RecordedSession replayed(const Played& played, std::int64_t since = 0) {
 }
 
 RecordedSession replayed(const Lines& steps) {
-  return replayed(Played(yaml_of(steps)));
+  return recorded_from(Played(yaml_of(steps)));
 }
 
 // Leaves out the creation of the VM, and the expectations.
@@ -180,12 +180,12 @@ TEST(Session, WritesAReportedPowerFailureAsAKill) {
     if (note.action.fault != 0) note.action.line = "power-off node-1 evidence=reported";
     played.session.journal.add(note);
   }
-  EXPECT_THAT(actions_in(replayed(played)), ElementsAre(StartsWith("kill node-1")));
+  EXPECT_THAT(actions_in(recorded_from(played)), ElementsAre(StartsWith("kill node-1")));
 }
 
 TEST(Session, BeginsWithWhatWasThereBefore) {
   const Played played(yaml_of({"do: migrate web --to node-2", "pause: 3s"}));
-  const RecordedSession recorded = replayed(played, played.evidence.now_ns - 4 * kSecond);
+  const RecordedSession recorded = recorded_from(played, played.evidence.now_ns - 4 * kSecond);
   ASSERT_EQ(recorded.scenario.vms.size(), 1U);
   EXPECT_EQ(recorded.scenario.vms[0].owner, "node-1");
   EXPECT_THAT(actions_in(recorded), ElementsAre("migrate web --to node-2"));
@@ -194,7 +194,7 @@ TEST(Session, BeginsWithWhatWasThereBefore) {
 TEST(Session, SaysThatAFaultBeganBeforeTheRecording) {
   const Played played(yaml_of({"fault: link-delay node-1->node-2 min=1ms", "pause: 5s",
                                "do: migrate web --to node-2", "pause: 3s"}));
-  EXPECT_THAT(replayed(played, played.evidence.now_ns - 4 * kSecond).remarks,
+  EXPECT_THAT(recorded_from(played, played.evidence.now_ns - 4 * kSecond).remarks,
               Contains(HasSubstr("began before the recording")));
 }
 
@@ -254,7 +254,7 @@ class DrawnSession : public testing::TestWithParam<std::uint64_t> {};
 TEST_P(DrawnSession, GoesTheSameWay) {
   const std::string yaml = drawn_session(GetParam());
   SCOPED_TRACE(yaml);
-  EXPECT_THAT(replayed(Played(yaml)).remarks, IsEmpty());
+  EXPECT_THAT(recorded_from(Played(yaml)).remarks, IsEmpty());
 }
 
 INSTANTIATE_TEST_SUITE_P(Quick, DrawnSession, testing::Range<std::uint64_t>(1, 11));
