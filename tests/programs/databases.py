@@ -21,7 +21,8 @@ class Redis:
     failures = (OSError,)
 
     def __init__(self, folder, appendfsync):
-        self.command = [self.program, "--bind", "{address}", "--dir", folder, "--appendonly", "yes", "--appendfsync", appendfsync]
+        self.command = [self.program, "--bind", "{address}", "--dir", folder, "--appendonly", "yes", "--appendfsync", appendfsync,
+                        "--protected-mode", "no"]  # A client in a VM does not connect from 127.0.0.1.
 
     def connect(self, address):
         self.stream = socket.create_connection((address, 6379)).makefile("rwb", buffering=0)
