@@ -211,8 +211,8 @@ GroupState group_state(const ClusterState& state, const pb::Vm& group) {
   std::vector<pb::ResourceState> states;
   if (!group.only_group()) states.push_back(state_of_vm(group));
   for (const pb::Resource* row : state.resources_of(group.name())) states.push_back(row->state());
-  const auto any = [&states](pb::ResourceState state) {
-    return std::ranges::find(states, state) != states.end();
+  const auto any = [&states](pb::ResourceState wanted) {
+    return std::ranges::find(states, wanted) != states.end();
   };
   if (any(pb::RESOURCE_FAILED)) return GroupState::kFailed;
   if (any(pb::RESOURCE_ONLINE_PENDING) || any(pb::RESOURCE_OFFLINE_PENDING)) {
