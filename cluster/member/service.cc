@@ -141,12 +141,14 @@ Time Member::Service::earliest_deadline() const {
   return std::max(local_.next_deadline(lease_, next), now_);
 }
 
+bool Member::Service::reaches(NodeId member, Time now) const {
+  if (member == config_.self) return true;
+  const Incarnation heard = detector_.incarnation(member);
+  return heard != 0 && !is_dead(member, heard) && detector_.hears(member, now);
+}
+
 QuorumView Member::Service::quorum(Time now) const {
-  QuorumView view = quorum_view(state(), [&](NodeId member) {
-    if (member == config_.self) return true;
-    const Incarnation heard = detector_.incarnation(member);
-    return heard != 0 && !is_dead(member, heard) && detector_.hears(member, now);
-  });
+  QuorumView view = quorum_view(state(), [&](NodeId member) { return reaches(member, now); });
   view.is_prevented = raft_.prevents_quorum();
   view.lacks_term = raft_.lacks().term();
   view.lacks_index = raft_.lacks().index();
@@ -157,7 +159,8 @@ QuorumView Member::Service::quorum(Time now) const {
 void Member::Service::watch_quorum() {
   if (!serves() || state().ring()) return;
   const bool has_votes =
-      (now_ >= counts_votes_until_ && has_quorum(now_)) || quorum(now_).has_votes();
+      (now_ >= counts_votes_until_ && has_quorum(now_)) ||
+      hears_majority(state(), [this](NodeId member) { return reaches(member, now_); });
   quorum_gaps_.observe(has_votes, wall_time());
   if (!quorum_gaps_.has_news() || !leadership_.holds()) return;
   if (const auto loss = quorum_gaps_.take_loss(state(), wall_time())) {

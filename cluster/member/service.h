@@ -115,6 +115,7 @@ class Member::Service {
   void serve_clients();
   void report_pauses();
   void hand_over_pause_rules();
+  bool reaches(NodeId member, Time now) const;
   void watch_quorum();
   void ask_for_lease();
   std::int64_t wall_time() const { return config_.wall_time_origin_ns + now_; }

@@ -5,11 +5,26 @@
 #include "cluster/state/votes.h"
 
 namespace failsim {
+namespace {
+
+QuorumView counted_votes(const std::set<NodeId>& voters, const std::function<bool(NodeId)>& hears) {
+  QuorumView view;
+  view.votes = voters.size();
+  view.needed = view.votes / 2 + 1;
+  view.present = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), hears));
+  return view;
+}
+
+}  // namespace
+
+bool hears_majority(const ClusterState& state, const std::function<bool(NodeId)>& hears) {
+  return counted_votes(voters_of(state), hears).has_votes();
+}
 
 QuorumView quorum_view(const ClusterState& state, const std::function<bool(NodeId)>& hears) {
   using Seat = QuorumView::Seat;
   const std::set<NodeId> voters = voters_of(state);
-  QuorumView view;
+  QuorumView view = counted_votes(voters, hears);
   for (const auto& [id, node] : state.nodes()) {
     view.seats.push_back({id, may_vote(state, *node), voters.contains(id), hears(id)});
   }
@@ -17,9 +32,6 @@ QuorumView quorum_view(const ClusterState& state, const std::function<bool(NodeI
   if (witness != kNoNode) {
     view.seats.push_back({witness, true, voters.contains(witness), hears(witness)});
   }
-  view.votes = voters.size();
-  view.needed = view.votes / 2 + 1;
-  view.present = static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), hears));
   const bool counts_share = voters.contains(kShareWitness) && hears(kShareWitness);
   view.copies = std::min(view.needed, view.present - (counts_share ? 1 : 0));
   view.is_dynamic = has_dynamic_quorum(state);

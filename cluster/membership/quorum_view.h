@@ -41,5 +41,7 @@ struct QuorumView {
 
 // `hears` returns true if this node can reach the given member.
 QuorumView quorum_view(const ClusterState& state, const std::function<bool(NodeId)>& hears);
+// Returns has_votes() of that view, and is cheap enough for every step of an election.
+bool hears_majority(const ClusterState& state, const std::function<bool(NodeId)>& hears);
 
 }  // namespace failsim
