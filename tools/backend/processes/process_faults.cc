@@ -410,12 +410,16 @@ bool ProcessFaults::mend_stores(const Fault& fault) {
   return true;
 }
 
+// A pause is noted before it begins, like the end of a fault. A thawed node can get a lease at
+// once, and a recording that showed it as frozen then would break an invariant.
 void ProcessFaults::take_turn(Fault& fault) {
   if (!fault.next_transition || *fault.next_transition > outside_.now()) return;
   fault.next_transition = outside_.now() + nanoseconds(fault.order.value("every") / 2);
   fault.is_paused = !fault.is_paused;
-  if (fault.is_paused ? undo(fault) : hit_again(fault)) return note(fault, kTurned);
-  fault.is_paused = !fault.is_paused;  // It is tried again after half a period.
+  if (fault.is_paused) note(fault, kTurned);
+  const bool is_in_effect = fault.is_paused ? !undo(fault) : hit_again(fault);
+  if (is_in_effect) note(fault, kTurned);
+  fault.is_paused = !is_in_effect;  // A turn that has failed is tried again after half a period.
 }
 
 // Whoever runs by now.

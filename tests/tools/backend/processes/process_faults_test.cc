@@ -36,7 +36,10 @@ class ProcessFaultsTest : public testing::Test {
     };
     outside.start = [this](const std::string& node) { start(node); };
     outside.store = [this](const std::string& node) { return directory / node; };
-    outside.note = [this](const json::object& note) { notes += text_in(note, "what") + " "; };
+    outside.note = [this](const json::object& note) {
+      notes += text_in(note, "what") + " ";
+      at_note();
+    };
     outside.now = [this] { return now; };
     outside.board = board.get();
     return outside;
@@ -70,6 +73,7 @@ class ProcessFaultsTest : public testing::Test {
   std::map<std::string, std::unique_ptr<Program>> processes;
   std::map<std::string, int> starts;
   std::string notes;
+  std::function<void()> at_note = [] {};
   bool is_silent = false;
   const TemporaryDirectory directory;
   std::unique_ptr<FailpointBoard> board;
@@ -247,6 +251,20 @@ TEST_F(ProcessFaultsTest, AProcessThatStuttersStopsAndContinuesUntilItIsHealed) 
   await("node-1", WCONTINUED);
   EXPECT_EQ(faults.heal(std::nullopt).size(), 1u);
   EXPECT_EQ(notes, "injected turned turned turned healed ");
+}
+
+TEST_F(ProcessFaultsTest, AThawIsNotedBeforeTheProcessCanAct) {
+  inject("stutter node-1 every=4s for=60s");
+  await("node-1", WSTOPPED);
+  at_note = [process = static_cast<id_t>(processes.at("node-1")->pid())] {
+    siginfo_t info{};
+    ASSERT_EQ(::waitid(P_PID, process, &info, WCONTINUED | WNOHANG | WNOWAIT), 0);
+    EXPECT_EQ(info.si_pid, 0) << "The process has continued already.";
+  };
+  now += seconds(2);
+  faults.end_due();
+  await("node-1", WCONTINUED);
+  EXPECT_EQ(notes, "injected turned ");
 }
 
 TEST_F(ProcessFaultsTest, ACrashLoopKillsAndStartsUntilItIsHealed) {
