@@ -3,6 +3,7 @@
 #include <chrono>
 #include <csignal>
 
+#include "cluster/fault/effect_traits.h"
 #include "cluster/fault/kind.h"
 #include "cluster/fault/value.h"
 #include "tests/e2e/running_cluster.h"
@@ -253,6 +254,7 @@ TEST_F(Faults, EveryKindThatProcessesPerformIsInjectedAndHealed) {
   create("web", "node-1");
   for (const fault::Kind& kind : fault::kinds()) {
     if (!kind.in_processes.is_performed) continue;
+    if (description().is_virtual && fault::needs_program(kind.effect)) continue;
     std::string words(kind.name);
     if (kind.place == fault::Place::kNode) words += " node-3";
     if (kind.name == "disk-swap") words += ",node-2";  // stores change places
