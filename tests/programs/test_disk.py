@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from witness import Agent, files_in, until
+from witness import PATIENCE, Agent, files_in, until
 
 WRITTEN = {"log": "synced unsynced", "new": "data"}
 SYNCED = {"log": "synced "}
@@ -42,8 +42,12 @@ def test_an_orderly_end_loses_nothing(cluster, service, folder, event):
         agent("signal.signal(signal.SIGTERM, signal.SIG_IGN)" if event.startswith(("vm", "guest restart")) else "0")
         write_both(agent)
         cluster.failsim(*event.split())
-        agent.wait_for_boot() if event in ("guest restart db", "reset --to before") else until(
-            lambda: agent.command.poll() is not None or [vm["program"]["state"] for vm in cluster.ask("/v1/vms")] == ["waiting"], "the program ended")
+        if event in ("guest restart db", "reset --to before"):
+            agent.wait_for_boot()
+        elif event == "vm shutdown db":
+            until(lambda: agent.status()["state"] == "waiting", "the program ended")
+        else:
+            agent.command.wait(PATIENCE)
     assert files_in(folder) == WRITTEN
 
 
