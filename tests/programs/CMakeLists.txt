@@ -14,4 +14,5 @@ set_tests_properties(Deep/Programs.histories PROPERTIES ENVIRONMENT HISTORIES=10
 foreach(part addresses databases etcd example services)
   failsim_program_test(Deep/Programs.${part} deep_${part}.py)
 endforeach()
-set_tests_properties(Deep/Programs.services PROPERTIES TIMEOUT 2400 RUN_SERIAL ON)
+set_tests_properties(Deep/Programs.histories Deep/Programs.databases Deep/Programs.services PROPERTIES TIMEOUT 2400)
+set_tests_properties(Deep/Programs.services PROPERTIES RUN_SERIAL ON)
