@@ -193,6 +193,17 @@ def test_a_port_is_open_here_while_the_program_listens(agent, made, is_open):
     until(lambda: f":{port:04X} 00000000:0000 0A" not in Path("/proc/net/tcp").read_text(), "the port was closed")
 
 
+def test_the_first_client_of_a_port_is_served(agent):
+    """The client tries without a pause, so it connects while the program is still in its call of `listen`."""
+    for port in range(7300, 7500):
+        agent.send(f"socket.create_server(('', {port})).accept()[0].send(b'x')")
+        with socket.socket() as client:
+            while client.connect_ex((agent.address, port)) != 0:
+                assert not agent.has_answered(0), "The program cannot listen."
+            assert client.recv(1) == b"x"
+        assert agent.answer() == 1
+
+
 def test_a_port_that_this_machine_uses_is_refused(agent):
     with socket.create_server((agent.address, 0)) as own:
         assert agent(f"socket.create_server(('', {own.getsockname()[1]}))") == "EADDRINUSE"

@@ -128,19 +128,22 @@ std::optional<int> Ports::take(const CallNotice& call) {
   take_closed_sockets();
   const int type = option_of(socket.get(), SOL_SOCKET, SO_TYPE);
   if (call.call.nr == SYS_connect && domain == AF_INET) take_connect(socket.get(), call);
-  if (call.call.nr == SYS_listen && type == SOCK_STREAM) return take_listen(socket.get());
+  if (call.call.nr == SYS_listen && type == SOCK_STREAM)
+    return take_listen(socket.get(), static_cast<int>(call.call.args[1]));
   const bool is_udp = option_of(socket.get(), SOL_SOCKET, SO_PROTOCOL) == IPPROTO_UDP;
   return call.call.nr == SYS_bind && is_udp ? take_bind(socket.get(), call) : std::nullopt;
 }
 
-// A socket without a port gets one when it listens. The program's own call then sets the backlog.
-std::optional<int> Ports::take_listen(int socket) {
-  if (name_of(socket).port() == 0 && ::listen(socket, 1) != 0) return errno;
+// A socket without a port gets one when it listens. The call is made here, because the first client
+// can be accepted before the program goes on.
+std::optional<int> Ports::take_listen(int socket, int backlog) {
+  if (name_of(socket).port() == 0 && ::listen(socket, backlog) != 0) return errno;
   const std::optional<Endpoint> at = reachable_at(socket, name_of(socket));
   if (!at) return std::nullopt;
   if (const int error = open(socket, SOCK_STREAM, *at)) return error;
+  if (::listen(socket, backlog) != 0) return errno;
   listened_.insert(*at);
-  return std::nullopt;
+  return 0;
 }
 
 // If the kernel is to choose the port, it has to do so before the program goes on.

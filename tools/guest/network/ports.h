@@ -43,7 +43,7 @@ class Ports {
  private:
   using Key = std::pair<int, std::uint16_t>;  // These are the type of the socket and the port.
 
-  std::optional<int> take_listen(int socket);
+  std::optional<int> take_listen(int socket, int backlog);
   std::optional<int> take_bind(int socket, const CallNotice& call);
   void take_connect(int socket, const CallNotice& call) const;
   // Returns 0 or an errno.
