@@ -20,10 +20,10 @@ MIGRATIONS = 41
 
 
 class Client:
-    """Asks the service every millisecond. Silence also ends with a reset, which is when the program starts again."""
+    """Asks the service every millisecond. A reset or a refusal also ends a silence, because only a running VM sends it."""
 
     def __init__(self, address):
-        self.times, self.resets, self.is_done = [], 0, False
+        self.times, self.replies, self.resets, self.is_done = [], 0, 0, False
         threading.Thread(target=self.ask, args=(address,), daemon=True).start()
         self.wait_for_replies()
 
@@ -33,9 +33,10 @@ class Client:
                 if connection.connect_ex((address, PORT)) == 0:
                     while not self.is_done and echoes(connection):
                         self.times.append(time.monotonic())
+                        self.replies += 1
                         time.sleep(0.001)
-                    self.times.append(time.monotonic())
                     self.resets += 1
+            self.times.append(time.monotonic())
             time.sleep(0.001)
 
     def also_ask_with_udp(self, address):
@@ -49,8 +50,8 @@ class Client:
             time.sleep(0.001)
 
     def wait_for_replies(self):
-        before = len(self.times)
-        until(lambda: len(self.times) > before + 100, "the service replied")
+        before = self.replies
+        until(lambda: self.replies > before + 100, "the service replied")
 
     def silence_during(self, action):
         """Returns the longest silence in milliseconds."""
