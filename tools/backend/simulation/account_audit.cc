@@ -164,7 +164,7 @@ void AccountAudit::check_cause(const incident::Cause& cause, const Interruption&
     const bool is_its_end = stay.to != kNever && std::abs(stay.to - start) <= tolerance_ &&
                             newest_state(world_).names().node(stay.node) == one.from;
     const bool was_over =
-        one.end_ns != 0 && progress_.simulated(one.end_ns) < stay.to + kMillisecond;
+        one.end_ns != 0 && progress_.simulated(one.end_ns) - kMillisecond < stay.to;
     const bool was_replaced = &stay != &stays.back() && std::next(&stay)->from <= start;
     const incident::Action* killer =
         is_its_end && !was_over && !was_replaced ? killer_of(stay) : nullptr;
