@@ -19,7 +19,7 @@ function(failsim_fuzz name)
 endfunction()
 
 failsim_fuzz(clusprop_fuzz SOURCES clusprop_fuzz.cc LIBS cluster)
-failsim_fuzz(evidence_fuzz SOURCES evidence_fuzz.cc LIBS evidence guard)
+failsim_fuzz(evidence_fuzz SOURCES evidence_fuzz.cc LIBS evidence guard program_status)
 failsim_fuzz(frame_fuzz SOURCES frame_fuzz.cc LIBS cluster)
 failsim_fuzz(recording_fuzz SOURCES recording_fuzz.cc LIBS storage)
 failsim_fuzz(records_fuzz SOURCES records_fuzz.cc LIBS records)
