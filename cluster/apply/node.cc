@@ -56,6 +56,13 @@ void cold_restart(Change& change, pb::Vm& vm, TaskId task) {
   change.enter_step(vm, plan_under_way(vm), 0);
 }
 
+Error owner_died(const pb::Vm& vm) {
+  return {Code::kOperationAborted,
+          "The owner of VM '" + vm.name() + "' died while it was " +
+              std::string(failsim::name(state_of(vm))) + ".",
+          "Try again once the VM is Running."};
+}
+
 // The operation of a VM whose guest is gone, seen from the new owner. A start is another boot, also
 // from a saved state, so that no guest that was left behind can be taken for it.
 void restart_operation(Change& change, pb::Vm& vm, bool owner_lives) {
@@ -71,11 +78,7 @@ void restart_operation(Change& change, pb::Vm& vm, bool owner_lives) {
     change.begin_boot(vm);
     return begin_work(change, vm);
   }
-  change.abandon(vm, VMTaskResult::kUnexpectedError,
-                 {Code::kOperationAborted,
-                  "The owner of VM '" + vm.name() + "' died while it was " +
-                      std::string(failsim::name(state_of(vm))) + ".",
-                  "Try again once the VM is Running."});
+  change.abandon(vm, VMTaskResult::kUnexpectedError, owner_died(vm));
 }
 
 // Whether the node has the memory that the VM will take there.
@@ -331,31 +334,30 @@ void revise_fate(Change& change, const pb::Command::NodeDown& command) {
   change.put(std::move(node));
 }
 
-// Nobody can run it. What a client is waiting for fails; what ran by itself will run again.
+// The VM has lost its node, and no node can take it or it has to wait for its turn. Every task of a
+// client fails. The VM starts later, unless a client has asked for that and no node can take it.
 void put_off(Change& change, const pb::Command::OutOfRoom::Of& of) {
   const pb::Vm* found = change.state().vm(of.vm());
   const bool is_reset = found != nullptr && found->keeps_memory();
   const bool stands = found != nullptr && same_epoch(found->epoch(), of.epoch()) &&
                       (found->want() != pb::GUEST_ABSENT || is_reset) &&
                       !owner_lives(change.state(), *found);
-  if (stands && is_pinned(change.state(), *found)) return change.too_late();
-  if (!stands || (of.waits_for_others() && !can_wait_for_others(*found))) return change.too_late();
+  if (!stands || is_pinned(change.state(), *found)) return change.too_late();
   pb::Vm vm = *found;
-  vm.set_waits_for_others(of.waits_for_others());
-  const Error error = no_room_for(change, vm, of.obstacle());
+  const bool lacks_node = !of.waits_for_others();
+  vm.set_waits_for_others(!lacks_node);
+  const Error error = lacks_node ? no_room_for(change, vm, of.obstacle()) : owner_died(vm);
+  const auto result = lacks_node ? VMTaskResult::kOutOfMemoryError : VMTaskResult::kUnexpectedError;
   const Why reason = why_no_room(change, vm, of.obstacle());
   if (vm.job() != 0) {
-    change.end_migration(vm, MigrationState::kFailure, JobState::kException,
-                         VMTaskResult::kOutOfMemoryError, error, false);
+    change.end_migration(vm, MigrationState::kFailure, JobState::kException, result, error, false);
   }
-  const bool was_asked_to_start = is_starting(vm) && vm.operation().task() != 0;
+  const bool stays_off = lacks_node && is_starting(vm) && vm.operation().task() != 0;
   const bool goes_offline = is_going_offline(vm);
-  change.abandon(vm, VMTaskResult::kOutOfMemoryError, error);
-  if (!was_asked_to_start && !of.waits_for_others()) {
-    change.vm_event("vm-waits-for-room", vm).reason(reason);
-  }
+  change.abandon(vm, result, error);
+  if (lacks_node && !stays_off) change.vm_event("vm-waits-for-room", vm).reason(reason);
   take_off(change, vm);
-  vm.set_waits_for_room(!was_asked_to_start);
+  vm.set_waits_for_room(!stays_off);
   change.lose_resources(vm);
   if (goes_offline) give_up_start(vm);
   change.put(std::move(vm));

@@ -27,6 +27,11 @@ bool is_started_by_operator(const pb::Vm& group) {
          (group.has_operation() && group.operation().task() != 0);
 }
 
+bool is_migrating(const ClusterState& state, const pb::Vm& group) {
+  const pb::Task* task = state.job_of(group);
+  return task != nullptr && task->job().phase() != 0;
+}
+
 }  // namespace
 
 // Returns when the cluster formed, if the group's owner ended with the whole cluster.
@@ -163,11 +168,13 @@ bool Planner::waits_to_start(const pb::Vm& group, pb::Trigger trigger, bool star
 }
 
 void Planner::mark_offline_while_waiting(const pb::Vm& group, pb::Trigger trigger) {
-  const bool is_shown_online = holds_memory(group) && can_wait_for_others(group);
-  if (!is_shown_online || owner_lives(state_, group)) return;
+  if (!holds_memory(group) || owner_lives(state_, group)) return;
   const Duration at =
       state_.node(group.owner())->changed_ns() + (group.is_unclustered() ? 0 : kBriefWait);
-  if (at <= observed_.now) return act({Kind::kMarkWaiting, &group, trigger});
+  if (at <= observed_.now) {
+    return act({is_migrating(state_, group) ? Kind::kAbortMigration : Kind::kMarkWaiting, &group,
+                trigger});
+  }
   plan_.waits.back().until = std::min(plan_.waits.back().until, at);
   plan_.next_at = std::min(plan_.next_at, at);
 }
@@ -204,10 +211,7 @@ void Planner::find_no_node(const Demand& demand) {
     act({Kind::kMarkResource, &group, demand.trigger, kNoNode, resource->name()});
     break;
   }
-  const pb::Task* job = state_.job_of(group);
-  if (job != nullptr && job->job().phase() != 0) {
-    return act({Kind::kAbortMigration, &group, demand.trigger});
-  }
+  if (is_migrating(state_, group)) return act({Kind::kAbortMigration, &group, demand.trigger});
   if (preempt_for(demand)) return mark_offline_while_waiting(group, demand.trigger);
   if (demand.leaves_owner) {
     const Recovery recovery =

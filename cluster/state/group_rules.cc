@@ -6,7 +6,6 @@
 #include "cluster/state/affinity.h"
 #include "cluster/state/object_name.h"
 #include "cluster/state/resource_view.h"
-#include "cluster/state/vm_row.h"
 
 namespace failsim {
 namespace {
@@ -119,11 +118,6 @@ Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& gro
   }
   if (shortest == kNoThreshold) return 0;
   return state.policy_time() + static_cast<Duration>(shortest) * kMillisecond;
-}
-
-bool can_wait_for_others(const pb::Vm& vm) {
-  if (vm.job() != 0 || vm.has_storage_move()) return false;
-  return !vm.has_operation() || (is_starting(vm) && vm.operation().task() == 0);
 }
 
 pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm) {

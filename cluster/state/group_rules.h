@@ -51,10 +51,6 @@ Duration restarts_at(const ClusterState& state, const pb::Vm& group);
 // Returns when a group that reaches its failover limit now is retried (RetryPeriodOnFailure), or 0.
 Duration retry_after_failover_limit(const ClusterState& state, const pb::Vm& group);
 
-// Returns true if a VM whose owner is lost can be shown as off while it waits for its turn to
-// start. A client's operation or a migration has to end first.
-bool can_wait_for_others(const pb::Vm& vm);
-
 // Returns the type of move that the cluster uses for the VM (DefaultMoveType, MoveTypeThreshold).
 pb::MoveType usual_move(const ClusterState& state, const pb::Vm& vm);
 
