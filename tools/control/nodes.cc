@@ -94,7 +94,8 @@ Task<NodeOutcome> stop_node(Cluster& cluster, StopNode stop) {
     const Cluster::Lock announcement = co_await announce_stop(cluster, member, refusal);
     if (takes_part && !shutdown.delay)
       outcome.drain_problem = co_await drain_for_stop(cluster, member);
-    const Cluster::Lock confirmation = co_await confirm_stop(cluster, member, refusal);
+    const Drain drain = shutdown.delay ? Drain::kToCome : Drain::kOver;
+    const Cluster::Lock confirmation = co_await confirm_stop(cluster, member, refusal, drain);
     if (stop.only_service) {
       co_await stop_service(cluster, member, shutdown.protects_quorum);
     } else {
@@ -121,7 +122,7 @@ Task<> upgrade_member(Cluster& cluster, NodeId member) {
     fail(Code::kInvalidState, name + " was not restarted. " + left,
          "Drain the node and upgrade again, or resume it: failsim node resume " + name);
   }
-  Cluster::Lock confirmation = co_await confirm_stop(cluster, member, refusal);
+  Cluster::Lock confirmation = co_await confirm_stop(cluster, member, refusal, Drain::kOver);
   co_await shut_down(cluster, member, node::Power::Shutdown());
   confirmation = nullptr;
   co_await start_at_once(cluster, member, Start::kAsUsual);

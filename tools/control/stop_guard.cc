@@ -70,7 +70,8 @@ Task<> wait_until_exits_are_noticed(Cluster& cluster) {
 
 enum class QuorumAfterStop : std::uint8_t { kUnchanged, kLost, kDependsOnOtherStops };
 
-Task<QuorumAfterStop> quorum_after_stop(Cluster& cluster, NodeId self, std::set<NodeId> leaving) {
+Task<QuorumAfterStop> quorum_after_stop(Cluster& cluster, NodeId self, std::set<NodeId> leaving,
+                                        Drain drain) {
   using enum QuorumAfterStop;
   if (!cluster.mistakes().has(Mistake::kCountStoppingVote)) leaving.insert(self);
   Quorum quorum;
@@ -106,8 +107,10 @@ Task<QuorumAfterStop> quorum_after_stop(Cluster& cluster, NodeId self, std::set<
     // Dynamic quorum may be about to make the node dispensable.
     co_await wait_until_exits_are_noticed(cluster);
     co_await wait_for_votes(cluster);
+    quorum = cluster.quorum();
+    if (drain == Drain::kOver) co_return loses_majority() ? kLost : kUnchanged;
     const auto is_needed = [self](const auto& seat) { return seat.id == self && !seat.may_stop; };
-    co_return std::ranges::any_of(cluster.quorum().seats, is_needed) ? kLost : kUnchanged;
+    co_return std::ranges::any_of(quorum.seats, is_needed) ? kLost : kUnchanged;
   } catch (const Failure& failure) {
     if (!is_absence(failure)) throw;
     co_return kUnchanged;
@@ -136,7 +139,8 @@ Task<Cluster::Lock> announce_stop(Cluster& cluster, NodeId member, std::optional
   while (refusal) {
     check = co_await lock_quorum_check(cluster);
     const std::set<NodeId> announced = announced_stops(cluster);
-    const QuorumAfterStop quorum = co_await quorum_after_stop(cluster, member, announced);
+    const QuorumAfterStop quorum =
+        co_await quorum_after_stop(cluster, member, announced, Drain::kToCome);
     if (quorum == QuorumAfterStop::kUnchanged) break;
     if (quorum == QuorumAfterStop::kLost)
       fail(with_other_stops(cluster, *refusal, member, announced));
@@ -146,15 +150,16 @@ Task<Cluster::Lock> announce_stop(Cluster& cluster, NodeId member, std::optional
   co_return co_await cluster.lock(announcement_of(member), Cluster::Sharing::kShared);
 }
 
-Task<Cluster::Lock> confirm_stop(Cluster& cluster, NodeId member, std::optional<Error> refusal) {
+Task<Cluster::Lock> confirm_stop(Cluster& cluster, NodeId member, std::optional<Error> refusal,
+                                 Drain drain) {
   if (!refusal) co_return nullptr;
   Cluster::Lock check = co_await lock_quorum_check(cluster);
   const std::set<NodeId> leaving = shutdowns_in_progress(cluster);
-  QuorumAfterStop quorum = co_await quorum_after_stop(cluster, member, std::set<NodeId>());
+  QuorumAfterStop quorum = co_await quorum_after_stop(cluster, member, std::set<NodeId>(), drain);
   if (quorum != QuorumAfterStop::kLost && !leaving.empty())
-    quorum = co_await quorum_after_stop(cluster, member, leaving);
+    quorum = co_await quorum_after_stop(cluster, member, leaving, drain);
   if (quorum != QuorumAfterStop::kLost) co_return check;
-  fail(refusal->code, refusal->message + " Another member left after the stop had begun.",
+  fail(refusal->code, refusal->message + " A member left or restarted after the stop had begun.",
        refusal->next + " To undo the drain: failsim node resume " + cluster.name(member));
 }
 

@@ -14,9 +14,13 @@ namespace failsim::control {
 // if the answer depends on the votes that they leave.
 Task<Cluster::Lock> announce_stop(Cluster& cluster, NodeId member, std::optional<Error> refusal);
 
-// Checks the quorum again after the drain, because a member may have failed or left meanwhile. The
-// caller holds the lock until it has stopped the Cluster service.
-Task<Cluster::Lock> confirm_stop(Cluster& cluster, NodeId member, std::optional<Error> refusal);
+// With dynamic quorum, a drain passes the node's vote to another node.
+enum class Drain : std::uint8_t { kToCome, kOver };
+
+// Checks the quorum again just before the stop, because a member may have left or restarted
+// meanwhile. The caller holds the lock until it has stopped the Cluster service.
+Task<Cluster::Lock> confirm_stop(Cluster& cluster, NodeId member, std::optional<Error> refusal,
+                                 Drain drain);
 
 // An eviction holds this lock while it sends its request. The cluster then checks the eviction
 // either before a stop is confirmed, or after it has noticed that the stopped node is gone.
