@@ -34,7 +34,7 @@ NodeId Member::leader() const {
   return service_->log().leader();
 }
 bool Member::has_quorum(Time now) const {
-  return service_->has_quorum(now);
+  return !is_failed() && service_->has_quorum(now);
 }
 
 bool Member::listens_to(const pb::PeerMessage& message) const {
@@ -69,7 +69,7 @@ bool Member::is_failed() const {
   return service_->failed();
 }
 bool Member::plans_like_successor(Time now) const {
-  return service_->leadership().plans_like_successor(now);
+  return is_failed() || service_->leadership().plans_like_successor(now);
 }
 Ending Member::ending() const {
   return service_->ending();
