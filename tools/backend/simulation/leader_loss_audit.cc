@@ -29,7 +29,13 @@ bool LeaderLossAudit::can_spare(NodeId leader) const {
   const Member& member = world_.member(leader);
   const std::set<NodeId> voters = voters_of(member.state());
   const auto is_well = [this](NodeId one) { return world_.has_quorum(one); };
+  // A node that is still on its way back has not renewed its lease.
+  const auto is_returning = [this](const auto& node) {
+    return world_.is_running(node.first) && node.second->state() != pb::NODE_UP;
+  };
+  const auto& nodes = member.state().nodes();
   return voters.size() >= 3 && std::ranges::all_of(voters, is_well) &&
+         std::none_of(nodes.begin(), nodes.end(), is_returning) &&
          member.quorum(world_.process(leader)->local_now()).is_settled;
 }
 

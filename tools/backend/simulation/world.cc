@@ -244,6 +244,8 @@ void World::follow_members(const ClusterState& agreed) {
     if (!is_node_number(node)) continue;
     const pb::Node& row = *agreed.node(node);
     const std::uint32_t generation = generation_of(row.incarnation());
+    // A state that is behind knows only of an earlier node with this ID.
+    if (seats_.contains(node) && seats_.at(node).generation > generation) continue;
     const bool is_outdated = seats_.contains(node) && seats_.at(node).generation < generation;
     if (row.evicted() || is_outdated) {
       if (has(node) && !is_running(node)) retire(node);  // one that runs is told by the others
@@ -253,8 +255,8 @@ void World::follow_members(const ClusterState& agreed) {
       add_seat(node, row.store_id(), generation);
       follow_row(row, agreed);
       start(node);
-    } else if (seats_.at(node).generation == generation) {
-      follow_row(row, agreed);  // A forced quorum may have given the ID to another node.
+    } else {
+      follow_row(row, agreed);
     }
   }
   const NodeId witness = agreed.cluster().witness();
