@@ -12,16 +12,19 @@ namespace failsim::test {
 namespace {
 
 // Leaves out the faults that end the process themselves, and those without a target node.
-std::vector<std::string> kinds_across_restarts() {
-  std::vector<std::string> names;
+std::vector<std::tuple<std::string, std::string>> backends_and_kinds() {
+  std::vector<std::tuple<std::string, std::string>> cases;
   for (const fault::Kind& kind : fault::kinds()) {
     const bool ends_process = kind.costs == fault::Costs::kProcess ||
                               kind.effect == fault::Effect::kKill || fault::cuts_power(kind.effect);
-    if (kind.lasts && kind.in_processes.is_performed && !ends_process &&
-        kind.place != fault::Place::kPoint)
-      names.emplace_back(kind.name);
+    if (!kind.lasts || !kind.in_processes.is_performed || ends_process ||
+        kind.place == fault::Place::kPoint)
+      continue;
+    cases.emplace_back("processes", kind.name);
+    const bool needs_guest_program = kind.effect == fault::Effect::kCrashAtSync;
+    if (!needs_guest_program) cases.emplace_back("virtual", kind.name);
   }
-  return names;
+  return cases;
 }
 
 std::string line_on_node_3(const fault::Kind& kind) {
@@ -135,9 +138,7 @@ INSTANTIATE_TEST_SUITE_P(SomeKinds, FaultOfEachKind,
                          testing::Combine(testing::Values("processes", "virtual"),
                                           testing::Values("link-delay", "api-cut", "disk-fail")),
                          backend_and_kind);
-INSTANTIATE_TEST_SUITE_P(DeepAllKinds, FaultOfEachKind,
-                         testing::Combine(testing::Values("processes", "virtual"),
-                                          testing::ValuesIn(kinds_across_restarts())),
+INSTANTIATE_TEST_SUITE_P(DeepAllKinds, FaultOfEachKind, testing::ValuesIn(backends_and_kinds()),
                          backend_and_kind);
 
 class FaultRestarts : public FaultRestartTest, public testing::WithParamInterface<std::string> {
