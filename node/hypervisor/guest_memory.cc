@@ -1,9 +1,7 @@
 #include "node/hypervisor/guest_memory.h"
 
-#include <algorithm>
 #include <array>
 #include <cassert>
-#include <cerrno>
 
 #include <sys/mman.h>
 
@@ -15,21 +13,6 @@ namespace failsim::node {
 namespace {
 
 constexpr std::size_t kHugePageBytes = std::size_t{2} << 20;
-constexpr std::size_t kPrefaultBytes = std::size_t{8} << 20;  // between two looks at the abort flag
-
-bool populate(std::byte* from, std::size_t bytes) {
-  constexpr int kPopulateWrite = 23;  // The headers of glibc 2.28 lack MADV_POPULATE_WRITE.
-  while (madvise(from, bytes, kPopulateWrite) != 0) {
-    if (errno == EINTR || errno == EAGAIN) continue;
-    if (errno != EINVAL) return false;
-    break;  // a kernel before 5.14: touch each page below
-  }
-  for (std::size_t offset = 0; offset < bytes; offset += kPageBytes) {
-    auto* byte = reinterpret_cast<volatile unsigned char*>(from + offset);
-    *byte = *byte;
-  }
-  return true;
-}
 
 std::uint32_t zero_page_checksum() {
   static const std::uint32_t checksum = fast_crc32c(0, std::array<std::byte, kPageBytes>{});
@@ -68,11 +51,13 @@ bool GuestMemory::map() {
   return true;
 }
 
+// MADV_POPULATE_WRITE would hold the lock on the whole address space. Where new memory is slow, as
+// in many virtual machines, each mmap of the event loop would then wait for up to half a second.
 bool GuestMemory::prefault(const std::atomic<bool>& aborted) {
   assert(memory_ != nullptr);
-  for (std::size_t offset = 0; offset < bytes_; offset += kPrefaultBytes) {
+  for (std::size_t offset = 0; offset < bytes_; offset += kPageBytes) {
     if (aborted.load(std::memory_order_relaxed)) return false;
-    if (!populate(memory_ + offset, std::min(kPrefaultBytes, bytes_ - offset))) return false;
+    *static_cast<volatile std::byte*>(memory_ + offset) = std::byte{0};
   }
   return true;
 }

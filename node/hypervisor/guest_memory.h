@@ -23,8 +23,8 @@ class GuestMemory {
 
   // Maps zero pages. False if the kernel refuses.
   bool map();
-  // Makes every page present, so that nobody waits for the first touch later. Stops early when
-  // `aborted`; false if that happened or the kernel refuses.
+  // Makes every page present, so that nobody waits for the first touch later. The pages must still
+  // be zero. Returns false if it stops early because of `aborted`.
   bool prefault(const std::atomic<bool>& aborted);
 
   // Nobody uses the pages any more: their way back into the budget has begun. The destructor, which
