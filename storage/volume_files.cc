@@ -255,8 +255,6 @@ std::optional<Error> VolumeFiles::sync() {
     if (auto error = empty_redo_log()) return error;
     if (auto error = shorten_journals()) return error;
   }
-  // Guests write in turn, so the least recently used file would be the next one that is needed.
-  while (writable_.size() > kOpenFilesMax) writable_.erase(writable_.begin());
   return std::nullopt;
 }
 
@@ -343,6 +341,8 @@ std::optional<Error> VolumeFiles::sync_written(const std::string& path) {
 Result<const FileDescriptor*> VolumeFiles::writable(const std::string& path) {
   const auto found = writable_.find(path);
   if (found != writable_.end()) return &found->second;
+  // Guests write in turn, so the least recently used file would be the next one that is needed.
+  if (writable_.size() == kOpenFilesMax) writable_.erase(writable_.begin());
   Result<FileDescriptor> file = open_file(path, O_WRONLY | O_CREAT);
   if (!file) return file.error();
   // It may be new. The name of a journal is made durable when the redo log is emptied.

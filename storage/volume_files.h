@@ -63,7 +63,7 @@ class VolumeFiles : public VolumeDisk {
   std::optional<Error> shorten_journals();
   std::optional<Error> shorten_journal(const std::string& vm);
   std::optional<Error> sync_written(const std::string& path);
-  // A descriptor to write to the file, kept until enough others are.
+  // Returns a descriptor for writing to the file. It is valid until the next call.
   Result<const FileDescriptor*> writable(const std::string& path);
 
   std::string directory_;

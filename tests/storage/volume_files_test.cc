@@ -11,6 +11,7 @@
 
 #include "storage/volume.h"
 #include "tests/file_content.h"
+#include "tests/limited_descriptors.h"
 #include "tests/storage/volume_requests.h"
 #include "tests/temporary_directory.h"
 
@@ -188,23 +189,26 @@ TEST_F(VolumeFilesTest, ShowsJournalsBesideTheProcess) {
 }
 
 TEST_F(VolumeFilesTest, HandlesMoreVmsThanItKeepsFilesOpen) {
+  constexpr int kVms = 600;
+  const LimitedDescriptors limit(400);
   open();
   std::vector<pb::VolumeRequest> batch;
-  for (int i = 0; i < 150; ++i) {
+  for (int i = 0; i < kVms; ++i) {
     batch.push_back(register_request("vm-" + std::to_string(i), kEpoch));
     batch.push_back(append_request("vm-" + std::to_string(i), kEpoch, 1));
   }
   for (const pb::VolumeReply& reply : volume_->handle_batch(batch)) {
     ASSERT_EQ(code_of(reply), Code::kOk) << reply.message();
   }
-  for (int i = 0; i < 150; ++i) {
+  for (int i = 0; i < kVms; ++i) {
     const auto reply = volume_->handle(append_request("vm-" + std::to_string(i), kEpoch, 2));
     ASSERT_EQ(code_of(reply), Code::kOk) << reply.message();
   }
   close();
   open();
-  EXPECT_EQ(volume_->vm_count(), 151u);
-  EXPECT_EQ(volume_->vm("vm-149")->last_counter, 2u);
+  ASSERT_EQ(refusal_, "");
+  EXPECT_EQ(volume_->vm_count(), kVms + 1u);
+  for (int i = 0; i < kVms; ++i) EXPECT_EQ(volume_->vm("vm-" + std::to_string(i))->last_counter, 2u);
 }
 
 TEST_F(VolumeFilesTest, FailsForGoodWhenItsDirectoryIsGone) {

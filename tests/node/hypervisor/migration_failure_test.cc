@@ -5,8 +5,8 @@
 
 #include "node/base/boottime.h"
 #include "node/hypervisor/frames.h"
+#include "tests/limited_descriptors.h"
 #include "tests/node/guard/blocking_proofs.h"
-#include "tests/node/hypervisor/no_descriptors.h"
 #include "world.h"
 
 namespace failsim::node {
@@ -310,7 +310,7 @@ TEST_F(MigrationFailure, ASourceWithoutDescriptorsSaysSoAndItsGuestRuns) {
   if (kSanitizerNeedsDescriptors) GTEST_SKIP() << "this sanitizer needs descriptors itself";
   prepare();
   {
-    const NoDescriptors none;
+    const LimitedDescriptors none(0);
     one.order(vm.transfer(kSource, kStream, 2));
     const TransferReport failed = one.await(pb::TRANSFER_FAILED);
     EXPECT_NE(failed.error.find("no file descriptor"), std::string::npos) << failed.error;
@@ -322,7 +322,7 @@ TEST_F(MigrationFailure, ASourceWithoutDescriptorsSaysSoAndItsGuestRuns) {
 
 TEST_F(MigrationFailure, ATargetWithoutDescriptorsSaysSo) {
   if (kSanitizerNeedsDescriptors) GTEST_SKIP() << "this sanitizer needs descriptors itself";
-  const NoDescriptors none;
+  const LimitedDescriptors none(0);
   two.order(vm.transfer(kTarget, kPrepare, 1));
   const TransferReport failed = two.await(pb::TRANSFER_FAILED);
   EXPECT_NE(failed.error.find("no file descriptor"), std::string::npos) << failed.error;

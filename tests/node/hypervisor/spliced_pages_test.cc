@@ -17,7 +17,7 @@
 #include "node/hypervisor/page_sender.h"
 #include "node/hypervisor/page_stamp.h"
 #include "node/hypervisor/round_sender.h"
-#include "tests/node/hypervisor/no_descriptors.h"
+#include "tests/limited_descriptors.h"
 #include "tests/node/hypervisor/world.h"
 
 namespace failsim::node {
@@ -231,7 +231,7 @@ TEST_F(SplicedPages, ASourceThatNeverSendsTheChecksumsIsRefused) {
 TEST_F(SplicedPages, AreCopiedIfNoPipeCanBeOpened) {
   if (kSanitizerNeedsDescriptors) GTEST_SKIP() << "this sanitizer needs descriptors itself";
   {
-    const NoDescriptors none;
+    const LimitedDescriptors none(0);
     splice(0, 4);
   }
   EXPECT_TRUE(end_round()) << receiver->fault().what;

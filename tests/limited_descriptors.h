@@ -3,18 +3,18 @@
 
 #include <sys/resource.h>
 
-namespace failsim::node {
+namespace failsim {
 
-// No descriptor can be opened in this process while an object of this class exists.
-class NoDescriptors {
+// While an object of this class exists, this process and the programs that it starts have this soft
+// limit on open files.
+class LimitedDescriptors {
  public:
-  NoDescriptors() {
+  explicit LimitedDescriptors(rlim_t most) {
     getrlimit(RLIMIT_NOFILE, &before_);
-    rlimit none = before_;
-    none.rlim_cur = 0;
-    setrlimit(RLIMIT_NOFILE, &none);
+    const rlimit limited = {most, before_.rlim_max};
+    setrlimit(RLIMIT_NOFILE, &limited);
   }
-  ~NoDescriptors() { setrlimit(RLIMIT_NOFILE, &before_); }
+  ~LimitedDescriptors() { setrlimit(RLIMIT_NOFILE, &before_); }
 
  private:
   rlimit before_{};
@@ -28,4 +28,4 @@ inline constexpr bool kSanitizerNeedsDescriptors = true;
 inline constexpr bool kSanitizerNeedsDescriptors = false;
 #endif
 
-}  // namespace failsim::node
+}  // namespace failsim
