@@ -7,6 +7,8 @@ source "$root/tests/skips/allowed.sh"
 export FAILSIM_CMAKE_ARGS="${FAILSIM_CMAKE_ARGS:-} -DWERROR=ON"
 # A package that apt cannot install must fail the run, and not change what it tests.
 export FAILSIM_TOOLCHAIN=apt
+# An ordinary login has this limit on open files, and build machines often have a higher one.
+ulimit -Sn 1024
 # This multiplies the repetitions of the deep tests.
 export TEST_REPEAT=${TEST_REPEAT:-1}
 [[ $TEST_REPEAT =~ ^[1-9][0-9]{0,3}$ ]] || die "TEST_REPEAT must be a number from 1 to 9999."

@@ -34,6 +34,16 @@ TEST_F(SingleRun, PassesOnTheOutputAndExitCodeOfACommandWithoutRequests) {
   run_once("--timeout 1s", "sleep 2", 124);
 }
 
+TEST_F(SingleRun, OnlyTheCommandKeepsALowLimitOnOpenFiles) {
+  for (const std::string backend : {"processes", "virtual"}) {
+    const Outcome outcome =
+        shell("ulimit -Sn 24 && failsim run --profile fast --nodes 8 --on " + backend +
+              " -- sh -c 'ulimit -Sn && failsim vm create web --start && failsim migrate web'");
+    EXPECT_EQ(outcome.exit, 0) << outcome.out << outcome.err;
+    EXPECT_TRUE(outcome.out.starts_with("24\n")) << outcome.out;
+  }
+}
+
 TEST_F(SingleRun, NamesTheRequestThatCausedAnOutage) {
   run_once("-o json", "failsim node kill node-2; sleep 10; failsim node start node-2", 1);
   EXPECT_EQ(result_.at("outcome"), "harm");

@@ -2,6 +2,7 @@
 import json
 import os
 import pty
+import resource
 import subprocess
 import sys
 import termios
@@ -28,6 +29,17 @@ def test_a_pause_sends_no_signal_and_interrupts_no_call(cluster, agent, wait):
     for _ in range(10):
         cluster.failsim("migrate", "db")
     assert agent("far.send(b'!'); thread.join()\nseen, os.waitpid(child, os.WNOHANG | os.WUNTRACED | os.WCONTINUED)") == [[1], [0, 0]]
+
+
+def test_a_program_has_the_limit_on_open_files_of_its_caller(cluster, service):
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (300, limits[1]))
+    try:
+        db = cluster.guest("db", ["sh", "-c", "ulimit -Sn"])
+    finally:
+        resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+    until(db.logs, "the program printed its limit")
+    assert db.logs() == "300\n"
 
 
 def test_a_process_that_the_program_has_stopped_stays_stopped(cluster, agent):

@@ -3,10 +3,12 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <optional>
 
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -15,6 +17,9 @@
 
 namespace failsim::cli {
 namespace {
+
+// execute() restores this limit.
+std::optional<rlimit> former_open_files;
 
 // Between fork and exec: only calls that are safe there.
 [[noreturn]] void become(char* const* words, int log, int input, Place place, pid_t parent) {
@@ -33,6 +38,7 @@ namespace {
   // Asio does not open its sockets with close-on-exec.
   close_descriptors_from(place.listener >= 0 ? kInheritedListener + 1 : kInheritedListener);
   ::signal(SIGPIPE, SIG_DFL);
+  former_open_files.reset();
   execute(words);
   ::_exit(127);
 }
@@ -70,7 +76,15 @@ pid_t fork_and_execute(char* const* words, char* const* environment, const Child
 
 }  // namespace
 
+void raise_open_file_limit() {
+  rlimit limit = {};
+  ::getrlimit(RLIMIT_NOFILE, &limit);
+  const rlimit raised = {limit.rlim_max, limit.rlim_max};
+  if (::setrlimit(RLIMIT_NOFILE, &raised) == 0) former_open_files = limit;
+}
+
 void execute(char* const* words, char* const* environment, Lookup lookup) {
+  if (former_open_files) ::setrlimit(RLIMIT_NOFILE, &*former_open_files);
   sigset_t none;
   sigemptyset(&none);
   ::pthread_sigmask(SIG_SETMASK, &none, nullptr);

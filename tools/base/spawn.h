@@ -13,6 +13,10 @@ namespace failsim::cli {
 
 enum class Lookup : bool { kExactPath, kAsInShell };
 
+// Raises the soft limit on open files, usually 1,024, to the hard one. Only the children of spawn()
+// and run_and_capture() keep it, because other programs may use select(), which needs the low one.
+void raise_open_file_limit();
+
 // Replaces this process with the program `words[0]`, in which no signal is blocked. It returns only
 // on failure, with errno set. It is safe between fork and exec.
 void execute(char* const* words, char* const* environment = environ,

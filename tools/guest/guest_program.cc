@@ -71,15 +71,6 @@ fs::path shared_folder(const fs::path& typed) {
   return folder;
 }
 
-// The disk needs a descriptor for each unsynced file. The program gets the former limit.
-rlimit raise_open_files() {
-  rlimit former = {};
-  ::getrlimit(RLIMIT_NOFILE, &former);
-  const rlimit raised = {former.rlim_max, former.rlim_max};
-  ::setrlimit(RLIMIT_NOFILE, &raised);
-  return former;
-}
-
 // Everything that can be refused happens here. `lock` becomes the lock of the folder.
 KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detached,
                     FileDescriptor& lock) {
@@ -92,7 +83,6 @@ KeeperPlan plan_for(Client& client, const ProgramOptions& options, bool is_detac
   BootPlan boot{.command = options.command, .directory = fs::current_path()};
   for (const fs::path& share : options.shares) boot.shares.push_back(shared_folder(share));
   std::ranges::sort(boot.shares);
-  boot.open_files = raise_open_files();
   const ProgramFolder folder = ProgramFolder::of_vm(client, options.vm);
   const std::string address = folder.address(client);
   for (std::string& word : boot.command) boost::replace_all(word, "{address}", address);
@@ -210,7 +200,7 @@ int run_on_node(Client& client, const std::string& node, const std::vector<std::
       .folder = folder,
       .status = {folder.vm_id(), "", as_one_line(command.front()), folder.address(client)},
       .rules = {},
-      .boot = {.isolation = Isolation::kNone, .command = command, .open_files = raise_open_files()},
+      .boot = {.isolation = Isolation::kNone, .command = command},
       .client_node = id,
       .say = say};
   try {

@@ -13,8 +13,6 @@
 #include <string>
 #include <vector>
 
-#include <sys/resource.h>
-
 #include "cluster/base/time.h"
 #include "tools/backend/program/process_tree.h"
 
@@ -40,7 +38,6 @@ struct BootPlan {
   int terminal = -1;
   int network = -1;  // This namespace is needed for kMachine, and optional otherwise.
   int lock = -1;     // Init keeps this descriptor until the last process has ended.
-  rlimit open_files = {};
 };
 
 // The builder and init send these on the channel.

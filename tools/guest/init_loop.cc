@@ -19,7 +19,6 @@ namespace {
 constexpr std::size_t kCheckOutputKept = 500;
 
 [[noreturn]] void become(const std::vector<std::string>& words, const BootPlan& plan) {
-  ::setrlimit(RLIMIT_NOFILE, &plan.open_files);
   execute(pointers_to(words).data(), pointers_to(variables_with(plan.environment)).data(),
           Lookup::kAsInShell);
   const std::string message = "failsim: The program or its interpreter cannot be started: " +
