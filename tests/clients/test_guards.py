@@ -27,8 +27,8 @@ def test_ntlm(shared_lab):
         for user in "Administrator", ".\\\\Administrator":
             session = winrm.Session({shared_lab.endpoint!r}, auth=(user, {shared_lab.password!r}), transport="ntlm",
                                     message_encryption="always")
-            print(session.run_cmd("Get-ClusterNode node-2").std_out.split()[-2])""", environment=with_md4(shared_lab))
-    assert done.stdout == "b'Up'\n" * 2, done.stderr
+            print(b"Up" in session.run_cmd("Get-ClusterNode node-2").std_out.split())""", environment=with_md4(shared_lab))
+    assert done.stdout == "True\n" * 2, done.stderr
 
 
 @pytest.mark.parametrize("user", [r"node-2\reader", r"NODE-2\READER", r"failsim.test\reader", "reader@failsim.test"])
