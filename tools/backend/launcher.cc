@@ -96,7 +96,7 @@ ClusterDescription remembered(const LaunchOptions& options, ClusterDescription d
 // Whether the directory was copied: then another cluster has its addresses and its token. One that
 // was started last before its place was noted shows it when the other one runs.
 bool is_copy(const ClusterDirectory& directory, const ClusterDescription& description) {
-  if (description.place != 0) return description.place != directory.place();
+  if (description.place != 0) return !directory.has_place(description.place);
   for (const RunningCluster& other : Registry(state_directory()).running()) {
     const auto its = ClusterDirectory(other.directory).description();
     if (its && its->subnet == description.subnet) return true;

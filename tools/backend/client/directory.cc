@@ -75,6 +75,10 @@ std::uint64_t ClusterDirectory::place() const {
   return ::stat(path_.c_str(), &found) == 0 ? found.st_ino : 0;
 }
 
+bool ClusterDirectory::has_place(std::uint64_t noted) const {
+  return (noted ^ place()) % (std::uint64_t{1} << kPlaceBits) == 0;
+}
+
 void ClusterDirectory::refuse_others() const {
   struct stat found = {};
   if (::stat(path_.c_str(), &found) != 0 || found.st_uid == ::geteuid()) return;
@@ -193,7 +197,7 @@ std::optional<RunningProcesses> ClusterDirectory::processes() const {
   const std::optional<json::object> object = text ? parse_object(*text) : std::nullopt;
   if (!object) return std::nullopt;
   const std::uint64_t noted = number_in(*object, "place"_opt);
-  if (noted != 0 && noted != place()) return std::nullopt;  // of the one this was copied from
+  if (noted != 0 && !has_place(noted)) return std::nullopt;  // of the one this was copied from
   RunningProcesses running;
   running.supervisor = mark_from_json(object_in(*object, "supervisor"));
   for (const json::value& child : array_in(*object, "children")) {

@@ -89,6 +89,10 @@ class ClusterDirectory {
   const fs::path& path() const { return path_; }
   // Another one for each directory: a copy is not the original, whatever its files say.
   std::uint64_t place() const;
+  // Returns true if place() has returned `noted`, here or on the other side of a VM's disk.
+  bool has_place(std::uint64_t noted) const;
+  // A place is an inode number, of which the disk of a VM preserves only this many low bits.
+  static constexpr int kPlaceBits = 40;
   fs::path cluster_file() const { return path_ / "cluster.json"; }
   fs::path bootstrap_file() const { return path_ / "bootstrap.json"; }
   fs::path token_file() const { return path_ / "token"; }

@@ -8,6 +8,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "tools/backend/client/directory.h"
 #include "tools/base/files.h"
 #include "tools/guest/disk/special_files.h"
 
@@ -121,7 +122,8 @@ void Mirror::act_as_sender(fuse_req_t request) {
 // ---- Attributes ---------------------------------------------------------------------------------
 
 ino_t Mirror::shown_number(Identity identity) const {
-  return identity.second ^ ((identity.first ^ inodes_.at(Inodes::kRoot).identity.first) << 40);
+  const ino_t device = identity.first ^ inodes_.at(Inodes::kRoot).identity.first;
+  return identity.second ^ (device << ClusterDirectory::kPlaceBits);
 }
 
 struct stat Mirror::shown_status(Inode& inode, struct stat status) {

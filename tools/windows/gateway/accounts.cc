@@ -39,7 +39,8 @@ std::vector<Account> accounts_of(const cli::ClusterDirectory& directory) {
       cli::parse_object(cli::read_own_file(file).value_or("")).value_or(cli::json::object());
   cli::json::object kept = stored;
   // A copy of a directory is another cluster.
-  if (cli::number_in(kept, "place"_opt) != directory.place()) kept = {{"place", directory.place()}};
+  if (!directory.has_place(cli::number_in(kept, "place"_opt)))
+    kept = {{"place", directory.place()}};
   std::vector<Account> accounts;
   for (const Role role : kRoles) {
     Account& account = accounts.emplace_back(account_of(role));

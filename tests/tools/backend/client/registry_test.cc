@@ -110,5 +110,19 @@ TEST(OtherFormats, AClusterIsRefusedUntilItsSupervisorHasEnded) {
   EXPECT_EQ(refusal(connect), "");
 }
 
+// The disk of a VM puts the device into the high bits, unless it is that of the root directory.
+TEST(ClusterDirectory, IsNotTakenForACopyInAVm) {
+  const TemporaryDirectory folder;
+  const ClusterDirectory directory(folder.path());
+  const auto is_own_file = [&directory](std::uint64_t place) {
+    const json::object processes = {
+        {"place", place}, {"supervisor", to_json(ProcessMark())}, {"children", json::array()}};
+    replace_file(directory.processes_file(), json::serialize(processes));
+    return directory.processes().has_value();
+  };
+  EXPECT_TRUE(is_own_file(directory.place() ^ (std::uint64_t{0xfe21} << 40)));
+  EXPECT_FALSE(is_own_file(directory.place() + 1));
+}
+
 }  // namespace
 }  // namespace failsim::cli
