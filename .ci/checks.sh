@@ -64,7 +64,7 @@ part_programs() {
 }
 part_sweep() { deep_tests --tests-regex '^Deep/Sweep\.' --exclude-regex mutants; }
 part_mutants() { deep_tests --tests-regex '^Deep/Sweep\.mutants'; }
-part_analyzer() { FAILSIM_ANALYZER_STEPS=22500 "$root/.ci/lint"; }
+part_analyzer() { FAILSIM_TIDY_CHECKS='' "$root/.ci/lint"; }
 
 build_for_sanitizers() { build_tests asan-deep; }
 

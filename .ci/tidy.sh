@@ -10,9 +10,10 @@ tidy_folder=build/lint
 tidy_cache=${XDG_CACHE_HOME:-$HOME/.cache}/failsim/lint
 # Version 22 skips the libraries' headers, which makes it several times faster.
 tidy_version=$(command -v clang-tidy-22 >/dev/null && echo 22 || echo 19)
-# The analyzer spends all the steps that it may on most functions with a loop or an assertion. The deep run gives it
-# ten times as many; its own default is 225000.
-tidy_steps=${FAILSIM_ANALYZER_STEPS:-2250}
+# Further checks, as for the option --checks. The static analyzer is slow, so it is left to .ci/release.
+tidy_checks=${FAILSIM_TIDY_CHECKS--clang-analyzer-*}
+# The analyzer spends all the steps that it may on most functions with a loop or an assertion. Its default is 225000.
+tidy_steps=22500
 
 # unit_of FILE: the name of the unit that the file is checked in. Even an empty unit costs seconds, so small
 # programs share one. A name in an anonymous namespace must be unique in its unit.
@@ -46,14 +47,15 @@ join_files() {
        }' "$@"
 }
 
-# prepare_tidy FILE...: writes the units of the C++ files among these into $tidy_folder/units.
+# prepare_tidy FILE...: lists the C++ files among these in $tidy_folder/sources, and writes their units into
+# $tidy_folder/units.
 prepare_tidy() {
   local file unit
   local -a sources
   local -A files_of
   quietly configure-lint cmake --preset dev -B "$tidy_folder"
   quietly headers cmake --build "$tidy_folder" --target cluster_proto storage_proto hypervisor_proto
-  mapfile -t sources < <(printf '%s\n' "$@" | grep -E '\.(cc|h)$')
+  mapfile -t sources < <(printf '%s\n' "$@" | grep -E '\.(cc|h)$' | tee "$tidy_folder/sources")
   rm -rf "$tidy_folder/units"
   mkdir -p "$tidy_folder/units" "$tidy_cache"
   for file in "${sources[@]}"; do files_of[$(unit_of "$file")]+=" $file"; done
@@ -76,13 +78,13 @@ prepare_tidy() {
   tidy_headers="(^|/)($(printf '%s\n' "${sources[@]}" | grep '\.h$' | paste -sd '|'))\$"
   tidy_context=$({
     "clang-tidy-$tidy_version" --version | grep version
-    echo "$tidy_steps"
+    echo "$tidy_checks"
     dpkg-query -W '*-dev'
     cat .clang-tidy .ci/tidy.sh "$tidy_folder"/{flags,libraries.h}
     git ls-files '*.proto' | xargs cat
   } | sha256sum)
   rm -f "$tidy_folder/libraries.pch"
-  export tidy_folder tidy_cache tidy_version tidy_steps tidy_headers tidy_context
+  export tidy_folder tidy_cache tidy_version tidy_checks tidy_steps tidy_headers tidy_context
   export -f tidy
 }
 
@@ -106,7 +108,7 @@ tidy() {
   ) 9>"$tidy_folder/lock" || return
   # Clang is faster with this allocator and with huge pages.
   LD_PRELOAD=libmimalloc.so.2 MIMALLOC_LARGE_OS_PAGES=1 \
-    "clang-tidy-$tidy_version" --quiet --warnings-as-errors='*' --header-filter="$tidy_headers" "$1" -- \
+    "clang-tidy-$tidy_version" --quiet --warnings-as-errors='*' --checks="$tidy_checks" --header-filter="$tidy_headers" "$1" -- \
     "${flags[@]}" -include-pch "$tidy_folder/libraries.pch" -Xclang -analyzer-config -Xclang "max-nodes=$tidy_steps" &&
     touch "$passed"
 }

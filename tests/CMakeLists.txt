@@ -57,8 +57,12 @@ function(failsim_client_test name file)
   foreach(backend virtual processes)
     add_test(NAME ${${backend}} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
       ${PROJECT_BINARY_DIR}/tests/powershell/installed ${file})
+    set(environment TEST_BACKEND=${backend})
+    if(NOT ${backend} MATCHES "^Deep")
+      list(APPEND environment "PYTEST_ADDOPTS=-m 'not deep'")
+    endif()
     set_tests_properties(${${backend}} PROPERTIES
-      LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT TEST_BACKEND=${backend})
+      LABELS e2e COST 300 TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
   endforeach()
 endfunction()
 

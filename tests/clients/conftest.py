@@ -11,6 +11,10 @@ from lab import Lab
 rows = {}
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "deep: The case is slow, so only the deep run has it.")
+
+
 @pytest.fixture(scope="session")
 def shared_lab(tmp_path_factory):
     with Lab(tmp_path_factory.mktemp("lab")) as lab:

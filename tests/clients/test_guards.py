@@ -100,6 +100,7 @@ def test_a_script_sees_nothing_of_the_machine(lab, powershell):
     assert told == {"files": [], "interfaces": [], "gateway": True, "modules": True, "disk": True, "variables": []}
 
 
+@pytest.mark.deep
 def test_a_script_that_takes_too_much_memory_is_ended(tmp_path, powershell):
     with Lab(tmp_path, "--nodes", "1", "--sandbox-memory", "1GiB") as lab:
         answer = lab.session().run_cmd("powershell -c", ["""

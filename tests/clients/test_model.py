@@ -185,6 +185,7 @@ def objects_shown(lab, calls):
     return map(json.loads, lines)
 
 
+@pytest.mark.deep
 def test_get_ciminstance_shows_what_wmi_does(lab, model, powershell):
     classes = [of for of in model if of["wmi"]]
     calls = [f"(Get-CimInstance {of['wmi']} -Namespace {of['wmi_namespace'].replace('virtualization/', 'HyperVCluster/')})"

@@ -4,6 +4,7 @@ import pytest
 pytestmark = pytest.mark.usefixtures("powershell")
 
 
+@pytest.mark.deep
 def test_folders_and_piped_files_are_compressed_and_expanded(lab):
     assert lab.script(r"""
         $null = mkdir C:\zip\logs\old; cd C:\zip; 'a' > logs\a.txt; 'b' > logs\old\b.txt; Set-Content -LiteralPath 'logs\c[1].txt' c

@@ -10,6 +10,7 @@ def realistic(tmp_path_factory):
         yield lab
 
 
+@pytest.mark.deep
 def test_a_script_restarts_the_service_of_its_own_computer(realistic, powershell):
     script = """Stop-Service ClusSvc
         try { Get-ClusterNode -ErrorAction Stop } catch { $_.FullyQualifiedErrorId.Split(',')[0] }

@@ -38,6 +38,7 @@ def test_every_powershell_of_a_sweep_has_the_cmdlets_of_failsim(tmp_path, powers
     assert seen == (["HV01 0 Failsim Failsim HV01"] * 5, [])
 
 
+@pytest.mark.deep
 def test_a_run_records_missing_commands_and_loads_mocks_behind_winrm(tmp_path, powershell):
     (tmp_path / "pwsh").symlink_to(powershell)
     (tmp_path / "mocks.ps1").write_text("function Get-Firmware { 'mocked' }")
@@ -50,7 +51,8 @@ print(winrm.Session(url, auth=account).run_ps("try { Send-Alert } catch { }; Get
     assert (done.returncode, result["missing_commands"], result["output"].strip()) == (3, ["cmdlet Send-Alert"], "mocked")
 
 
-@pytest.mark.parametrize("wait, seconds", [("[Threading.Thread]::Sleep(300)", 0.3), ("Start-Sleep 70", 70)])
+@pytest.mark.parametrize("wait, seconds", [pytest.param("[Threading.Thread]::Sleep(300)", 0.3, marks=pytest.mark.deep),
+                                           ("Start-Sleep 70", 70)])
 def test_powershell_behind_winrm_shares_the_virtual_time_of_its_client(tmp_path, powershell, wait, seconds):
     (tmp_path / "pwsh").symlink_to(powershell)
     client = """import os, sys, time, winrm

@@ -11,7 +11,7 @@ import requests
 from lab import Lab, run
 
 
-@pytest.mark.parametrize("port", [5985, 5986])
+@pytest.mark.parametrize("port", [pytest.param(5985, marks=pytest.mark.deep), 5986])
 def test_a_node_answers_as_itself_on_the_port_of_the_gateway(tmp_path, powershell, port):
     done = run("unshare", "--net", "--map-root-user", "sh", "-c", 'ip link set lo up && exec "$@"', "sh",
                sys.executable, __file__, tmp_path, port)

@@ -45,6 +45,6 @@ add_test(NAME Hints.NameCommandsThatParse
 set_tests_properties(Hints.NameCommandsThatParse PROPERTIES LABELS e2e TIMEOUT 300)
 
 # The script of the manual's pictures still works. The pictures in docs/images are not replaced.
-add_test(NAME Manual.PictureCanBeMade
+add_test(NAME Deep/Dashboard.PictureCanBeMade
   COMMAND ${PROJECT_SOURCE_DIR}/tests/e2e/dashboard/run $<TARGET_FILE:failsim> picture.js .)
-set_tests_properties(Manual.PictureCanBeMade PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)
+set_tests_properties(Deep/Dashboard.PictureCanBeMade PROPERTIES LABELS e2e TIMEOUT 300 SKIP_RETURN_CODE 77)

@@ -176,7 +176,7 @@ TEST_F(SweepChecks, FindTheGravestBugs) {
   });
 }
 
-TEST_F(SweepChecks, FindAMonitorThatMissesAFaultOfWhatItReads) {
+TEST_F(DeepSweepChecks, FindAMonitorThatMissesAFaultOfWhatItReads) {
   cluster_file_ += "networks: [LAN, Cluster]\n";
   const auto monitor = [](const std::string& type) { return "f " + type + " list [>/dev/null#]"; };
   const std::string missed = "false-success unnoticed";

@@ -33,6 +33,7 @@ class SweepFaults : public ClusterTest {
     return found;
   }
 };
+using DeepSweepFaults = SweepFaults;
 
 TEST_F(SweepFaults, FailADrainThatTheProgramDoesNotWaitFor) {
   EXPECT_EQ(outcomes("--on virtual --kinds migration-fails,migration-stuck",
@@ -73,7 +74,7 @@ TEST_F(SweepFaults, ExcuseACleanUpThatIsRefusedUntilItsDeadline) {
             (Outcomes{{"deleteGroup/g:refused-again", "gave-up"}}));
 }
 
-TEST_F(SweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
+TEST_F(DeepSweepFaults, WarnOfAPollingLoopButNotOfABlockingCommand) {
   const std::string options = "--on virtual --kinds migration-stuck";
   EXPECT_EQ(
       outcomes(options,

@@ -40,6 +40,7 @@ class SweepModel : public FaultSweep {
     }
   }
 };
+using DeepSweepModel = SweepModel;
 
 TEST(SweepDeclarations, NameOnlyClassesAndPropertiesThatExist) {
   for (const node::HttpRoute& route : node::http_routes()) {
@@ -63,7 +64,7 @@ TEST_F(SweepModel, ComparesTheOwnerOfEverythingThatMoves) {
   EXPECT_EQ(first_run().at("check"), "owner");
 }
 
-TEST_F(SweepModel, ComparesTheSettingsOfEveryClass) {
+TEST_F(DeepSweepModel, ComparesTheSettingsOfEveryClass) {
   expect_false_successes({
       {"f node set node-2 --memory 2GiB", "changed node"},
       {"f quorum set --witness share", "changed cluster"},
@@ -96,7 +97,7 @@ TEST_F(SweepModel, DoesNotRequireARequestThatChangesNothing) {
             Verdicts{"setProperty/group%2Fweb/Priority:refused pass -"});
 }
 
-TEST_F(SweepModel, FailsAMonitorThatHasExitCodesButOnlyPrintsAnAlarm) {
+TEST_F(DeepSweepModel, FailsAMonitorThatHasExitCodesButOnlyPrintsAnAlarm) {
   const auto fails = [this](const std::string& if_blind, const std::string& if_down) {
     cli::replace_file(base_ / "check.sh", "nodes=$(failsim node list) || { echo UNKNOWN; exit " +
                                               if_blind + "; }\n" +
@@ -116,7 +117,7 @@ TEST_F(SweepModel, FailsAMonitorThatHasExitCodesButOnlyPrintsAnAlarm) {
 }
 
 // Faults move roles, volumes and votes, and leave nodes and the witness down.
-TEST_F(SweepModel, FindsNothingWrongWithAProgramThatChecksEveryStep) {
+TEST_F(DeepSweepModel, FindsNothingWrongWithAProgramThatChecksEveryStep) {
   sweep({}, R"(set -e; f volume move Data --to node-3; f group move 'Cluster Group' --to node-2
 f vm create new --memory 32MiB --start; f adapter add new --switch LAN; f migrate web --to node-2
 f checkpoint create web --name new)",

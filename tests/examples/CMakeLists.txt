@@ -26,7 +26,7 @@ set_tests_properties(Deep/Sweep.mutants PROPERTIES LABELS e2e TIMEOUT 7200 SKIP_
 
 # Whatever the operation and the client, a program passes only if its change was made.
 set(run_operations ${CMAKE_CURRENT_SOURCE_DIR}/run operations $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
-add_test(NAME Example.operations COMMAND ${run_operations} vmMethod)
+add_test(NAME Example.operations COMMAND ${run_operations} vmMethod --client http)
 add_test(NAME Deep/Sweep.operations COMMAND ${run_operations} --jobs 2)
 set_tests_properties(Example.operations PROPERTIES LABELS e2e COST 200 TIMEOUT 300 SKIP_RETURN_CODE 77)
 set_tests_properties(Deep/Sweep.operations PROPERTIES LABELS e2e TIMEOUT 3600 SKIP_RETURN_CODE 77 PROCESSORS 2)

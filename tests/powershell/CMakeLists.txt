@@ -27,7 +27,7 @@ add_test(NAME Deep/PowerShell.DotnetTool COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run
 set_tests_properties(Deep/PowerShell.DotnetTool PROPERTIES
   ENVIRONMENT "FAILSIM_INSTALLER=dotnet" LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)
 
-add_test(NAME PowerShell.Installation COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
+add_test(NAME Deep/PowerShell.Installation COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:failsim>
   ${CMAKE_CURRENT_BINARY_DIR}/installed installation.py)
-set_tests_properties(PowerShell.Installation PROPERTIES
+set_tests_properties(Deep/PowerShell.Installation PROPERTIES
   ENVIRONMENT "CMAKE=${CMAKE_COMMAND}" LABELS e2e COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77)

@@ -134,18 +134,6 @@ class Quick(ScriptTest):
             self.assertNotRegex(text, r"hidden\d", name)
         self.assertIn("--answer admin --answer __REDACTED__ --answer Berlin", report["report.html"])
 
-    def test_script_continues_in_its_startup_task(self):
-        options = ("--run-on", "HV03", "--only", "announceShutdown/HV03:source-dies-before",
-                   "--only", "restartNode/HV03:node-never-returns")
-        result = self.result("fault sweep", CONTINUES.replace("DELAY", "PT2M"), *options)
-        runs = result["runs"]
-        self.assertEqual(result["warnings"], [])
-        self.assertEqual(
-            {run["kind"]: (run["outcome"], run["exit"], run["exact_time"]) for run in runs},
-            {"source-dies-before": ("done", 0, True), "node-never-returns": ("gave-up", None, True)}, runs)
-        output = (self.folder / "runs/latest/baseline.txt").read_text()
-        self.assertIn(r"HV03 continues in C:\Windows\System32.", output)
-
     def test_hidden_calls_of_missing_commands_make_a_run_inconclusive(self):
         script = HIDDEN_CALLS + r"""
             try { powershell.exe -Command 'try { Get-InChild } catch { }' } catch { }
@@ -177,6 +165,38 @@ class Quick(ScriptTest):
         self.assertEqual((ended.returncode, result["missing_commands"]), (3, ["cmdlet Send-Alert"]))
         self.assertEqual(result["mocked"][::4], ["Get-Firmware", "module Vendor"])
         self.assertIn("--mocks mocks.ps1", result["runs"][0]["replay"])
+
+    def test_missing_powershell_is_reported_with_its_installation(self):
+        ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
+        self.assertIn("failsim powershell install", ended.stderr)
+
+    def test_oversized_folder_is_refused(self):
+        with open(self.folder / "server.iso", "wb") as image:
+            image.truncate(1 << 32)
+        ended = self.failsim("run", "1")
+        self.assertEqual(ended.returncode, 64)
+        self.assertIn("more than 64 MiB", ended.stderr)
+
+
+class Deep(ScriptTest):
+    def command(self, script, *options):
+        (self.folder / "a.ps1").write_text(script)
+        words = ["failsim", "run", "--import", "cluster.yaml", "--output", "json", *options]
+        ended = subprocess.run(
+            [*words, "--", "pwsh", "-NoProfile", "a.ps1"], cwd=self.folder, capture_output=True, text=True, check=False)
+        return ended.returncode, json.loads(ended.stdout)
+
+    def test_script_continues_in_its_startup_task(self):
+        options = ("--run-on", "HV03", "--only", "announceShutdown/HV03:source-dies-before",
+                   "--only", "restartNode/HV03:node-never-returns")
+        result = self.result("fault sweep", CONTINUES.replace("DELAY", "PT2M"), *options)
+        runs = result["runs"]
+        self.assertEqual(result["warnings"], [])
+        self.assertEqual(
+            {run["kind"]: (run["outcome"], run["exit"], run["exact_time"]) for run in runs},
+            {"source-dies-before": ("done", 0, True), "node-never-returns": ("gave-up", None, True)}, runs)
+        output = (self.folder / "runs/latest/baseline.txt").read_text()
+        self.assertIn(r"HV03 continues in C:\Windows\System32.", output)
 
     def test_unhandled_errors_are_no_proof_of_a_job(self):
         broken = "Get-ClusterNode | Out-Null; Suspend-ClusterNode $nodes[0]"
@@ -246,26 +266,6 @@ class Quick(ScriptTest):
         run = self.result("run", script, "--set", "AvailableUpdates=KB1")
         self.assertEqual((run["verdict"], run["output"].split()), ("pass", ["Succeeded"] * 3), run)
         self.assertGreater(run["duration_ms"], 3 * 180_000)
-
-    def test_missing_powershell_is_reported_with_its_installation(self):
-        ended = self.failsim("run", "1", environment={**os.environ, "PATH": str(self.folder), "HOME": str(self.folder)})
-        self.assertIn("failsim powershell install", ended.stderr)
-
-    def test_oversized_folder_is_refused(self):
-        with open(self.folder / "server.iso", "wb") as image:
-            image.truncate(1 << 32)
-        ended = self.failsim("run", "1")
-        self.assertEqual(ended.returncode, 64)
-        self.assertIn("more than 64 MiB", ended.stderr)
-
-
-class Deep(ScriptTest):
-    def command(self, script, *options):
-        (self.folder / "a.ps1").write_text(script)
-        words = ["failsim", "run", "--import", "cluster.yaml", "--output", "json", *options]
-        ended = subprocess.run(
-            [*words, "--", "pwsh", "-NoProfile", "a.ps1"], cwd=self.folder, capture_output=True, text=True, check=False)
-        return ended.returncode, json.loads(ended.stdout)
 
     def test_powershell_of_a_command_reports_missing_commands_and_loads_mocks(self):
         for script, names in (HIDDEN_CALLS, HIDDEN_NAMES), (MOCKED_CALLS, ["module Vendor"]):

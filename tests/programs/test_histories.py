@@ -165,7 +165,7 @@ def run_history(cluster, root, seed):
 
 
 def test_histories(cluster, service, folder):
-    for seed in range(int(os.environ.get("HISTORIES", 60))):
+    for seed in range(int(os.environ.get("HISTORIES", 15))):
         try:
             run_history(cluster, Path(folder, str(seed)), seed)
         except AssertionError as error:

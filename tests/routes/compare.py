@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Performs every operation in one bad state, and compares the routes by which it can be performed.
 
-    compare.py FAILSIM STATE [--processes] [OPERATION...]
+    compare.py FAILSIM STATE [--processes | --sample] [OPERATION...]
 
 The command line performs the operation on a virtual cluster. Its error code and the state in which the cluster settles
 are the reference. A simulated scenario must get the same, and with --processes, so must a cluster of real processes.
+--sample takes every fifth operation, beginning with another one in each state.
 """
 import json
 import os
@@ -175,8 +176,9 @@ def main(program, state, *arguments):
     routes = {"a simulated scenario": scenario_difference}
     if "--processes" in arguments:
         routes["real processes"] = process_difference
+    operations = OPERATIONS[list(STATES).index(state) % 5::5] if "--sample" in arguments else OPERATIONS
     differences = 0
-    for operation in [text for text in arguments if text != "--processes"] or OPERATIONS:
+    for operation in [text for text in arguments if not text.startswith("--")] or operations:
         with tempfile.TemporaryDirectory() as folder:
             os.environ["XDG_STATE_HOME"] = folder
             with Cluster(program, folder + "/virtual", "virtual") as cluster:

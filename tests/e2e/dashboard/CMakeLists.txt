@@ -4,7 +4,7 @@ set_directory_properties(PROPERTIES LABELS extra)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS dashboard_test.js)
 file(STRINGS dashboard_test.js heads REGEX "^  async [A-Z]")
 # The longest tests belong to the deep run.
-set(long_tests "^(WhatIsDoneOnThePage|SitesNetworks|SeveralVms|TheCardSuspends|ProblemsAndDrains|ALargeCluster|AnActionSays|VirtualClusters|ARecording|EveryPage)")
+set(long_tests "^(WhatIsDoneOnThePage|SitesNetworks|SeveralVms|TheCardSuspends|ProblemsAndDrains|ALargeCluster|AnActionSays|VirtualClusters|ARecording|EveryPage|NothingIsCutOff|ThePageLeaves)")
 foreach(head ${heads})
   string(REGEX MATCH "[A-Z][A-Za-z]*" name "${head}")
   set(test Dashboard.${name})

@@ -23,6 +23,7 @@ namespace fs = std::filesystem;
 class Explore : public testing::Test {
  protected:
   int explore(const ExploreOptions& options) { return explore_main(options, tell_, out_, err_); }
+  void expect_written_seeds_to_pass(std::uint64_t seeds);
 
   const TemporaryDirectory directory_;
   const fs::path folder_{directory_ / "folder"};
@@ -79,9 +80,9 @@ TEST_F(Explore, AFailureThatIsNotMinimizedIsSavedWithoutFaultsThatHitNothing) {
   EXPECT_EQ(scenario::run_virtual_twice(*loaded.scenario).verdict, scenario::Verdict::kPass);
 }
 
-TEST_F(Explore, WhatIsWrittenPassesAsTheSeedDoes) {
+void Explore::expect_written_seeds_to_pass(std::uint64_t seeds) {
   std::size_t refused = 0;
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     ExploreOptions options;
     options.seed = seed;
     options.write = (folder_ / std::to_string(seed)).string();
@@ -98,6 +99,10 @@ TEST_F(Explore, WhatIsWrittenPassesAsTheSeedDoes) {
   }
   EXPECT_GT(refused, 0u) << "no seed drew a fault that hits nothing: this test shows nothing";
 }
+
+TEST_F(Explore, WhatIsWrittenPassesAsTheSeedDoes) { expect_written_seeds_to_pass(4); }
+
+TEST_F(DeepExplore, WhatIsWrittenPassesAsTheSeedDoes) { expect_written_seeds_to_pass(20); }
 
 TEST_F(Explore, WritesOverNoScenario) {
   ExploreOptions options;

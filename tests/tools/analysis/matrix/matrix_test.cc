@@ -50,9 +50,9 @@ INSTANTIATE_TEST_SUITE_P(Deep, Matrix,
                          testing::Values(Placement::kApart, Placement::kSource, Placement::kTarget),
                          test_name);
 
-// The deep run has every case. The stride is a prime, so that it meets every disturbance.
+// The deep run has every case. The stride is a prime, so that the disturbances vary.
 TEST(MatrixCases, EndAsDocumentedInASample) {
-  constexpr std::size_t kStride = 23;
+  constexpr std::size_t kStride = 71;
   std::size_t number = 0;
   for (const Placement placement : {Placement::kApart, Placement::kSource, Placement::kTarget}) {
     for (std::size_t course = 0; course < kCourses; ++course) {
@@ -62,7 +62,7 @@ TEST(MatrixCases, EndAsDocumentedInASample) {
       }
     }
   }
-  EXPECT_GT(number / kStride, 100u);
+  EXPECT_GT(number / kStride, 30u);
 }
 
 TEST(MatrixCases, AreTheSameTwice) {
