@@ -139,6 +139,11 @@ bool has_booted_during(const pb::Outage& outage, const pb::Vm& vm) {
   return vm.boot_id() != outage.guest().boot_id() && vm.origin() == pb::ORIGIN_FRESH;
 }
 
+// Returns true if the VM's guest was started during the outage. A restored guest keeps its boot ID.
+bool has_started_during(const pb::Outage& outage, const pb::Vm& vm) {
+  return vm.boot_id() != outage.guest().boot_id() || is_restoring(vm);
+}
+
 void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
   outage.set_end_ns(std::max({end_time_of(change, vm), outage.start_ns(), std::int64_t{1}}));
   if (has_booted_during(outage, vm)) outage.set_restarted(true);
@@ -153,7 +158,7 @@ void end_outage(const Change& change, const pb::Vm& vm, pb::Outage& outage) {
     outage.set_is_estimate(true);
   // The guest that was being started may have run, although its node could not report it.
   const pb::Vm& before = change.row_before(vm);
-  if (!holds_memory(vm) && is_starting(before) && before.boot_id() != outage.guest().boot_id()) {
+  if (!holds_memory(vm) && is_starting(before) && has_started_during(outage, before)) {
     outage.set_is_estimate(true);
     outage.set_spans_other_guest(true);
   }
@@ -176,7 +181,7 @@ void doubt_open_outage(Change& change, const pb::Vm& vm) {
 bool replaces_unreported_guest(const Change& change, const pb::Vm& vm) {
   const pb::Vm& before = change.row_before(vm);
   return holds_memory(before) && before.boot_id() != vm.boot_id() &&
-         before.boot_id() != open_outage(vm)->guest().boot_id();
+         has_started_during(*open_outage(vm), before);
 }
 
 // The target node of a successful migration has measured the blackout.
