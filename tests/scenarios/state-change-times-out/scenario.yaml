@@ -1,5 +1,7 @@
 failsim: 2
 nodes: 3
+# The lease outlasts the stall. Otherwise the guest would end, and its failure would race with the request.
+settings: {SameSubnetThreshold: 60}
 vms:
   web: {memory: 64MiB, owner: node-1, dirty-rate: 1MiB/s, working-set: 8MiB}
 steps:
