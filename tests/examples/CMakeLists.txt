@@ -21,8 +21,8 @@ endforeach()
 
 # The sweep must find most versions of the programs in maintenance/ that lack one safeguard.
 add_test(NAME Deep/Sweep.mutants COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run maintenance
-  $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
-set_tests_properties(Deep/Sweep.mutants PROPERTIES LABELS e2e TIMEOUT 7200 SKIP_RETURN_CODE 77)
+  $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed --jobs 2)
+set_tests_properties(Deep/Sweep.mutants PROPERTIES LABELS e2e TIMEOUT 7200 SKIP_RETURN_CODE 77 PROCESSORS 2)
 
 # Whatever the operation and the client, a program passes only if its change was made.
 set(run_operations ${CMAKE_CURRENT_SOURCE_DIR}/run operations $<TARGET_FILE:failsim> ${PROJECT_BINARY_DIR}/tests/powershell/installed)
