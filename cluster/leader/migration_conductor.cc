@@ -267,12 +267,14 @@ void MigrationConductor::decide_job(Decision& decision, const pb::Vm& vm, const 
   advance(decision, vm, sides);
 }
 
-// Some at a time, and the rest when the last has ended.
+// Stores some rounds at a time, and the rest when the last has ended. The target gets them with the
+// release, because the owner may change before the source is heard again.
 void MigrationConductor::keep_rounds(Decision& decision, const Sides& sides) const {
-  if (sides.source == nullptr) return;
-  const bool are_all = status(sides.source) == pb::TRANSFER_CONVERGED ||
-                       status(sides.source) == pb::TRANSFER_RELEASED;
-  const auto keep = new_rounds(sides.task, *sides.source, are_all ? 1 : kRoundsKeptAtOnce);
+  const bool is_released = sides.target != nullptr && !sides.target->rounds().empty();
+  const Transfer* side = is_released ? sides.target : sides.source;
+  if (side == nullptr) return;
+  const bool are_all = is_released || status(side) == pb::TRANSFER_CONVERGED;
+  const auto keep = new_rounds(sides.task, *side, are_all ? 1 : kRoundsKeptAtOnce);
   if (keep) decision.propose("rounds/" + sides.job.vm(), *keep);
 }
 

@@ -10,7 +10,7 @@
 namespace failsim::node {
 namespace {
 
-constexpr std::uint64_t kReleaseBytesMax = 4096;
+constexpr std::uint64_t kReleaseBytesMax = 16384;
 // A write count takes at most five bytes; the rest of a device state is small.
 constexpr std::uint64_t kCountBytesMax = 5;
 constexpr std::uint64_t kStateBytesMax = 4096;

@@ -343,6 +343,7 @@ bool TransferSource::release() {
   release.set_frozen_at_ns(guest_->stopped_at());
   *release.mutable_statistics() = reports_.statistics();
   release.mutable_statistics()->set_remaining_bytes(rest_.bytes);
+  for (const pb::MigrationRound& round : reports_.rounds()) *release.add_rounds() = round;
   release.set_pages_follow(follow);
   const Io sent = sender.send_message(FrameType::kRelease, release.SerializeAsString());
   if (!connections_.check(sent, "sending the release")) return false;

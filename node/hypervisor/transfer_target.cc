@@ -163,6 +163,7 @@ bool TransferTarget::hold() {
   TransferReport held =
       report_of(order_, received.missing ? pb::TRANSFER_HOLDS_STATE : pb::TRANSFER_HOLDS_ALL);
   held.statistics = image.statistics;
+  held.rounds.assign(received.release.rounds().begin(), received.release.rounds().end());
   {
     const std::lock_guard lock(mutex_);
     image_ = std::move(image);

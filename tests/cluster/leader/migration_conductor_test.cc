@@ -107,6 +107,22 @@ TEST_F(ConductorStory, TheOwnerDoesNotChangeBeforeTheTargetKnowsOfMove) {
   EXPECT_TRUE(decide().has_complete_migration());
 }
 
+TEST_F(ConductorStory, RoundsThatOnlyTheTargetReportsAreStored) {
+  reach_move();
+  pb::PeerMessage::Report::Transfer transfer;
+  transfer.set_vm("web");
+  transfer.set_job(task().id());
+  transfer.set_attempt(task().job().attempt());
+  transfer.set_status(pb::TRANSFER_HOLDS_ALL);
+  transfer.add_rounds()->set_sent_bytes(4096);
+  conductor.report(3, transfer, index);
+  const auto commands = proposals([&](Decision& decision) { conductor.decide(decision, web()); });
+  EXPECT_TRUE(commands.at("job/web").has_complete_migration());
+  perform(commands.at("rounds/web"));
+  ASSERT_EQ(task().job().rounds_size(), 1);
+  EXPECT_EQ(task().job().rounds(0).sent_bytes(), 4096U);
+}
+
 TEST_F(ConductorStory, WhatIsOnItsWayIsNotProposedAgain) {
   says(3, pb::TRANSFER_READY);
   on_their_way[migration_key("web")] = index + 1;

@@ -288,8 +288,8 @@ TransferReport switch_over(TestNode& source, NodeId source_id, TestNode& target,
   using enum TransferRole;
   using enum TransferStage;
   source.order(vm.transfer(kSource, kFinish, target_id));
-  source.await(pb::TRANSFER_RELEASED);
-  target.await(pb::TRANSFER_HOLDS_ALL);
+  const TransferReport released = source.await(pb::TRANSFER_RELEASED);
+  EXPECT_EQ(target.await(pb::TRANSFER_HOLDS_ALL).rounds.size(), released.rounds.size());
   const TransferOrder drop_source = vm.transfer(kSource, kDrop, target_id);
   const TransferOrder drop_target = vm.transfer(kTarget, kDrop, source_id);
   ++vm.epoch.counter;  // Complete

@@ -255,6 +255,7 @@ void Sender::send_release() {
   release->paused_at = host_.runner(order_.vm)->paused_at();
   release->sent_at = host_.now();
   release->statistics = statistics();
+  release->rounds.assign(policy_.record().begin(), policy_.record().end());
   // Whoever gets the release has received everything before it.
   release->statistics.set_bytes_sent(model_.sent_bytes());
   release->statistics.set_remaining_bytes(0);

@@ -26,7 +26,8 @@ void Receiver::later(Duration delay, std::function<void(Receiver&)> step) {
 }
 
 void Receiver::say(pb::TransferStatus status) {
-  host_.report(TransferReport{order_.vm, order_.job, order_.attempt, status, 0, "", statistics_});
+  host_.report(TransferReport{order_.vm, order_.job, order_.attempt, status, 0, "", statistics_,
+                              release_.rounds});
 }
 
 void Receiver::fail(std::uint32_t task_result, const std::string& why) {

@@ -28,6 +28,7 @@ struct Release {
   Time paused_at = 0;
   Time sent_at = 0;
   pb::MigrationStatistics statistics;  // of the source
+  std::vector<pb::MigrationRound> rounds;
   std::optional<Missing> missing;      // post-copy
 };
 
