@@ -321,10 +321,15 @@ class Correction {
           return !outage.resumed_in_place() && outage.start_ns() <= pause.start_ns() &&
                  pause.start_ns() < outage.end_ns();
         });
+    // A node that is out of reach learns of a stop late.
+    const bool ends_while_stopped =
+        pause.end_ns() > stopped &&
+        (vm_.in_service_ns() < stopped || pause.end_ns() <= vm_.in_service_ns());
     if (loss != outages_.end()) {
       if (pause.end_ns() >= loss->end_ns()) pause.set_end_ns(loss->end_ns() - 1);
-    } else if (pause.end_ns() == 0 && pause.cause() != pb::Outage::LIVE_MIGRATION &&
-               was_stopped_next && !was_only_starting) {
+    } else if ((pause.end_ns() == 0 || ends_while_stopped) &&
+               pause.cause() != pb::Outage::LIVE_MIGRATION && was_stopped_next &&
+               !was_only_starting) {
       pause.set_end_ns(stopped);
     } else if (is_after_stop && pause.start_ns() < vm_.in_service_ns()) {
       pause.set_start_ns(vm_.in_service_ns());
@@ -502,9 +507,8 @@ void insert_outage(Outages& outages, pb::Outage added) {
                                                  is_same_guest(both.guest(), first.guest())));
     both.set_spans_other_guest(known.spans_other_guest() || added.spans_other_guest());
     if (both.spans_other_guest()) both.set_is_estimate(true);
-    // A later report of the first guest must still find that another one has taken over.
-    if (first.cause() == pb::Outage::LIVE_MIGRATION && !first.resumed_in_place() &&
-        both.resumed_in_place()) {
+    // Only the guest that stopped first may date the start, even if another one has taken over.
+    if (!first.resumed_in_place()) {
       *both.mutable_guest() = first.guest();
       both.clear_resumed_in_place();
     }

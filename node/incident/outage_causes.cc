@@ -35,6 +35,7 @@ enum class Ending : std::uint8_t { kRunning, kUnknown, kOff };
 Ending ending_of(const Role& vm, const pb::Outage& outage) {
   std::string state;
   std::string next;
+  bool starts_at_end = false;
   for (const Record* event : vm.events) {
     if (!is(*event, "vm-state")) continue;
     // The VM was turned off as the outage ended, or its node said at once that its guest was gone.
@@ -42,7 +43,8 @@ Ending ending_of(const Role& vm, const pb::Outage& outage) {
     if (enters(*event, "TurnedOff") && after_end >= 0 && after_end <= kHandover &&
         (after_end == 0 || field(*event, "from") == "Running"))
       return Ending::kOff;
-    if (event->wall_time_ns() <= outage.end_ns()) {
+    if (after_end == 0 && enters(*event, "TurningOn")) starts_at_end = true;
+    if (after_end <= 0) {
       state = field(*event, "to");
     } else if (next.empty()) {
       next = field(*event, "to");
@@ -50,7 +52,8 @@ Ending ending_of(const Role& vm, const pb::Outage& outage) {
     }
   }
   if (state.empty() || state == "Running") return Ending::kRunning;
-  if (state != "TurningOn" && state != "Restoring") return Ending::kOff;
+  // A start that only begins as the outage ends follows an operator's stop.
+  if (starts_at_end || (state != "TurningOn" && state != "Restoring")) return Ending::kOff;
   return next == "Running" && (outage.restarted() || state == "Restoring") ? Ending::kRunning
                                                                            : Ending::kUnknown;
 }

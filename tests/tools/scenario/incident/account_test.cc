@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 
 #include "cluster/state/outages.h"
+#include "node/incident/history.h"
 #include "node/incident/render.h"
 #include "tools/scenario/folder.h"
 #include "tools/scenario/virtual/virtual_run.h"
@@ -326,6 +327,34 @@ TEST(EstimatedOutage, IsStillCorrectedAfterADelayedReport) {
   EXPECT_FALSE(vm.outages(0).is_estimate());
 }
 
+TEST(EstimatedOutage, KeepsItsStartWhenItJoinsThatOfTheNextGuest) {
+  ClusterState state = after({}).state;
+  pb::Vm vm = *state.vm("web");
+  vm.clear_created_wall_ns();
+  vm.clear_in_service_ns();
+  for (const auto& [start, end] : {std::pair(10, 40), std::pair(50, 90)}) {
+    pb::Outage& outage = *vm.add_outages();
+    outage.set_start_ns(start);
+    outage.set_end_ns(end);
+    outage.set_restarted(true);
+    outage.mutable_guest()->set_boot_id(static_cast<std::uint64_t>(start));
+  }
+  vm.mutable_outages(1)->set_is_estimate(true);
+  vm.mutable_outages(1)->set_spans_other_guest(true);
+  pb::GuestPauses measured;
+  measured.set_vm("web");
+  *measured.mutable_guest() = vm.outages(1).guest();
+  measured.add_pauses()->set_start_ns(30);
+  state.put(vm);
+  const Outages joined = with_pauses(state, measured).value_or(Outages());
+  ASSERT_EQ(joined.size(), 1U);
+  EXPECT_EQ(length_of(joined[0], 0), 80);
+
+  vm.mutable_outages()->Assign(joined.begin(), joined.end());
+  state.put(vm);
+  EXPECT_FALSE(with_pauses(state, measured).has_value());
+}
+
 TEST(MigrationAccount, HasWaitsPhasesRoundsAndDowntime) {
   const Evidence evidence = after(
       {"do: migrate web --to HV03 --bandwidth 32MiB/s", "do: migrate db --to HV03", "pause: 5s"});
@@ -387,6 +416,19 @@ TEST(Account, GivesNoAllClearWhileALostVmStaysOff) {
                     Not(has("resumed"))));
   steps.insert(steps.end(), {"do: vm start web", "pause: 5s"});
   EXPECT_THAT(text_of(after(steps)), has("Nothing is wrong now.", "and was then left off."));
+}
+
+// Requests that have waited for a leader are all applied at the same time.
+TEST(Account, ClaimsNoReturnForAStartThatBeginsAsTheOutageEnds) {
+  Evidence evidence = after({"fault: guest-crash web", "pause: 10s", "do: vm save web", "pause: 1s",
+                             "do: vm start web", "pause: 1s"});
+  pb::Vm vm = *evidence.state.vm("web");
+  for (const auto& [number, event] : evidence.state.events()) {
+    if (is(*event, "vm-state") && field(*event, "to") == "TurningOn")
+      vm.mutable_outages(0)->set_end_ns(event->wall_time_ns());
+  }
+  evidence.state.put(vm);
+  EXPECT_THAT(text_of(evidence), has("and was then left off."));
 }
 
 TEST(Account, CountsAPausedVmAmongThoseStillDown) {
