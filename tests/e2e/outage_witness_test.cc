@@ -51,12 +51,16 @@ class OutageWitness : public ClusterTest, public testing::WithParamInterface<con
 
   void strike(const Situation& situation) {
     const std::string fault = crossing_fault(*GetParam(), situation);
-    const std::string target = owner("web") == "node-1" ? "node-2" : "node-1";
-    const Outcome struck =
-        situation.during.empty()
-            ? run("fault inject " + fault)
-            : run({"migrate", "web", "--to", target, "--bandwidth", "64MiB/s", "--no-wait",
-                   "--fault", fault, "--during", std::string(situation.during)});
+    Outcome struck;
+    // Links reconnect with a back-off, so the previous fault can take a node down after its end.
+    ASSERT_TRUE(poll_until_true([&] {
+      const std::string target = owner("web") == "node-1" ? "node-2" : "node-1";
+      struck = situation.during.empty()
+                   ? run("fault inject " + fault)
+                   : run({"migrate", "web", "--to", target, "--bandwidth", "64MiB/s", "--no-wait",
+                          "--fault", fault, "--during", std::string(situation.during)});
+      return (struck.out + struck.err).find("ERROR_NODE_NOT_AVAILABLE") == std::string::npos;
+    })) << struck.out + struck.err;
     ASSERT_EQ(struck.exit, 0) << struck.out << struck.err;
     if (description().is_virtual) {
       object("time run 6s");
