@@ -11,6 +11,7 @@
 #include "cluster/base/unicode.h"
 #include "cluster/base/units.h"
 #include "cluster/state/disks.h"
+#include "cluster/state/object_name.h"
 #include "cluster/state/vm_files.h"
 #include "cluster/state/vm_row.h"
 #include "cluster/state/volumes.h"

@@ -7,6 +7,7 @@
 
 #include "cluster/apply/configuration.h"
 #include "cluster/apply/needs.h"
+#include "cluster/apply/work.h"
 #include "cluster/base/unicode.h"
 #include "cluster/state/affinity.h"
 #include "cluster/state/disks.h"

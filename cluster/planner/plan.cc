@@ -6,6 +6,7 @@
 #include "cluster/planner/explainer.h"
 #include "cluster/planner/planner.h"
 #include "cluster/state/group_rules.h"
+#include "cluster/state/vm_row.h"
 #include "cluster/state/vm_transition.h"
 
 namespace failsim::planner {

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "cluster/base/units.h"
+#include "tools/analysis/sweep/run_clock.h"
 
 namespace failsim::cli::sweep {
 namespace {

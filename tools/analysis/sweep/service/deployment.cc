@@ -12,6 +12,7 @@
 #include "tools/analysis/sweep/driver/interruption.h"
 #include "tools/analysis/sweep/driver/time_limit.h"
 #include "tools/analysis/sweep/service/folder_copy.h"
+#include "tools/backend/directory_cleanup.h"
 #include "tools/backend/keeper_signals.h"
 
 namespace failsim::cli::sweep {

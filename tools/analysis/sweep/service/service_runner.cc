@@ -6,6 +6,7 @@
 #include "tools/analysis/sweep/service/folder_copy.h"
 #include "tools/analysis/sweep/service/service_faults.h"
 #include "tools/analysis/sweep/service/verdict.h"
+#include "tools/backend/directory_cleanup.h"
 #include "tools/backend/keeper_signals.h"
 #include "tools/backend/operations/fault_injector.h"
 #include "tools/guest/program_record.h"
