@@ -268,7 +268,7 @@ void MigrationConductor::decide_job(Decision& decision, const pb::Vm& vm, const 
 }
 
 // Stores some rounds at a time, and the rest when the last has ended. The target gets them with the
-// release, because the owner may change before the source is heard again.
+// release, because the owner may change before the next report of the source arrives.
 void MigrationConductor::keep_rounds(Decision& decision, const Sides& sides) const {
   const bool is_released = sides.target != nullptr && !sides.target->rounds().empty();
   const Transfer* side = is_released ? sides.target : sides.source;
